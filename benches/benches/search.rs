@@ -53,7 +53,7 @@ fn search(criterion: &mut Criterion) {
             ..SearchRequest::default()
         };
         let ask =
-            || find(&index, &decryptor, &alice, &|_| true, &asked).expect("no question fails");
+            || find([&index; 2], &decryptor, &alice, &|_| true, &asked).expect("no question fails");
         assert_eq!(ask().hits.len(), hits);
         group.bench_function(name, |bencher| bencher.iter(ask));
     }

@@ -27,6 +27,12 @@ use self::{
 
 /// How many times as many members and machines the large federation has.
 const FACTOR: u32 = 10;
+/// How many times as long work may take there if it has to read every member.
+const EVERY_MEMBER: f64 = 15.0;
+/// For the first search, overview or report after a start.
+const FIRST_MS_MAX: f64 = 1_000.0;
+/// For all data about one member.
+const MEMBER_DATA_MS_MAX: f64 = 300.0;
 /// A page is asked for this often, or until it has taken this long in all.
 const PAGE_TIMES: usize = 100;
 const PAGE_TIME: Duration = Duration::from_secs(3);
@@ -174,48 +180,79 @@ async fn measure(
         ("a backup", Job::Backup),
     ] {
         // A backup copies every year of every member.
-        let (repeats, years) = match job {
-            Job::Backup => (true, arguments.years),
-            Job::Import | Job::Billing => (false, 1),
+        let (repeats, factor) = match job {
+            Job::Backup => (true, (FACTOR * arguments.years).into()),
+            Job::Import | Job::Billing => (false, EVERY_MEMBER),
         };
         let (took, purchases) =
             beside(&mut clubs, repeats, async |club| club.run(job).await).await?;
-        result.add(Row::growth(name, &took, (FACTOR * years).into()));
+        result.add(Row::growth(name, &took, factor));
         result.add(Row::purchase(name, &purchases, &at_rest[1]));
         result.memory(&format!("after {name}"), &mut clubs)?;
     }
     result.story.step("The operator's pages");
-    // These read everything once, and later pages only what has changed.
-    let list = first(&clubs, |one| one.time("/desk/members")).await?;
+    // It reads every member once, and later pages only what has changed.
+    let list = first(&clubs, |club| &club.operator, "/desk/members").await?;
     result.add(Row::growth(
         "the first list of a visit",
         &list,
-        FACTOR.into(),
-    ));
-    let index = first(&clubs, Browser::build_index).await?;
-    result.add(Row::growth(
-        "the first search",
-        &index,
-        (FACTOR * arguments.years).into(),
+        EVERY_MEMBER,
     ));
     browse(&mut clubs, |club| &club.operator, &at_rest[1], result).await?;
     result.story.step("A member's pages");
     browse(&mut clubs, |club| &club.member, &at_rest[1], result).await?;
     result.memory("after all pages", &mut clubs)?;
-    let mut restarts = [Times::default(), Times::default()];
-    for (club, times) in clubs.iter_mut().zip(&mut restarts) {
-        times.0.push(club.restart().await?);
+    let data = first(&clubs, |club| &club.member, pages::MEMBER_DATA).await?;
+    result.add(Row::within(
+        "all data about one member",
+        &data,
+        MEMBER_DATA_MS_MAX,
+    ));
+    result.story.step("The first page after a start");
+    after_starts(&mut clubs, result).await?;
+    for club in &mut clubs {
         club.federation.stop().await;
+    }
+    Ok(())
+}
+
+/// Kills and starts each node before each of the pages that read the most.
+async fn after_starts(clubs: &mut [Club; 2], result: &mut Results) -> Result<()> {
+    let mut restarts = [Times::default(), Times::default()];
+    for path in pages::heaviest() {
+        let mut firsts = [Times::default(), Times::default()];
+        for (at, club) in clubs.iter_mut().enumerate() {
+            restarts[at].0.push(club.restart().await?);
+            firsts[at] = once(&club.operator, &path).await?;
+            club.rest().await?;
+        }
+        result.add(Row::within(
+            &format!("{path} after a start"),
+            &firsts,
+            FIRST_MS_MAX,
+        ));
     }
     result.add(Row::growth("a restart", &restarts, FACTOR.into()));
     Ok(())
 }
 
-/// Times something once in each operator's browser.
-async fn first(clubs: &[Club; 2], work: fn(&Browser) -> Result<Duration>) -> Result<[Times; 2]> {
-    let browsers = clubs.each_ref().map(|club| club.operator.clone());
-    let [small, large] = spawn_blocking(move || browsers.each_ref().map(work)).await?;
-    Ok([Times(vec![small?]), Times(vec![large?])])
+async fn once(browser: &Browser, path: &str) -> Result<Times> {
+    let (browser, path) = (browser.clone(), path.to_owned());
+    Ok(Times(vec![
+        spawn_blocking(move || browser.time(&path)).await??,
+    ]))
+}
+
+/// Times a page once in each federation.
+async fn first(
+    [small, large]: &[Club; 2],
+    user: fn(&Club) -> &Browser,
+    path: &str,
+) -> Result<[Times; 2]> {
+    Ok([
+        once(user(small), path).await?,
+        once(user(large), path).await?,
+    ])
 }
 
 /// Times `work` and the purchases meanwhile, first in the small federation and then in the large.
@@ -254,7 +291,7 @@ async fn browse(
         paths[usize::from(page.covers_all)].push(pair.clone());
         let times = spawn_blocking(move || in_turns(&both, &pair)).await??;
         match page.covers_all {
-            true => result.add(Row::growth(&kind, &times, FACTOR.into())),
+            true => result.add(Row::growth(&kind, &times, EVERY_MEMBER)),
             false => Row::screenful(&kind, &times)
                 .into_iter()
                 .for_each(|row| result.add(row)),

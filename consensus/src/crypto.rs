@@ -5,10 +5,7 @@
 //! because two verdicts about one signature would split the federation.
 
 mod batch;
-#[cfg(target_arch = "x86_64")]
-mod pair;
 
-use ring::digest::{Context, SHA256};
 use ring::signature::{Ed25519KeyPair, KeyPair};
 
 use crate::id::{Digest, PublicKey, Signature};
@@ -19,26 +16,7 @@ pub use batch::{Check, EQUATION_SIGNATURES_MAX, PreparedKey, all_hold, verify_ba
 /// their own, so that no two inputs join to one string.
 #[must_use]
 pub fn sha256(domain: &[u8], parts: &[&[u8]]) -> Digest {
-    let mut context = Context::new(&SHA256);
-    context.update(domain);
-    for part in parts {
-        context.update(part);
-    }
-    let mut digest = [0; 32];
-    digest.copy_from_slice(context.finish().as_ref());
-    Digest(digest)
-}
-
-/// [`sha256`] of each of many messages, whose first part is their domain: on many processors nearly
-/// twice as fast as one after the other.
-pub(crate) fn sha256_each<'m, const N: usize>(
-    mut messages: impl Iterator<Item = [&'m [u8]; N]>,
-) -> Vec<Digest> {
-    #[cfg(target_arch = "x86_64")]
-    if let Some(digests) = pair::each(&mut messages) {
-        return digests;
-    }
-    messages.by_ref().map(|parts| sha256(&[], &parts)).collect()
+    Digest(dctrl_sha256::one(domain, parts))
 }
 
 /// Signs with this node's key. Two implementations exist: the real one and the simulator's.
@@ -197,26 +175,6 @@ mod tests {
             assert!(acceptable_key(
                 &Ed25519Signer::from_seed(&[seed; 32]).public_key()
             ));
-        }
-    }
-
-    #[test]
-    fn many_messages_have_the_digests_that_each_has_alone() {
-        let bytes: Vec<u8> = (0..100_u8).flat_map(|it| sha256(&[it], &[]).0).collect();
-        let short = || 0..200;
-        let lists: [Vec<usize>; 5] = [
-            vec![],
-            vec![55],
-            short().collect(),
-            short().rev().chain([3200]).collect(),
-            [3200].into_iter().chain(short().step_by(17)).collect(),
-        ];
-        for lengths in lists {
-            let messages = lengths
-                .iter()
-                .map(|length| [&bytes[..length % 3], &bytes[3200 - length..]]);
-            let alone: Vec<Digest> = messages.clone().map(|parts| sha256(&[], &parts)).collect();
-            assert_eq!(sha256_each(messages), alone);
         }
     }
 

@@ -12,10 +12,10 @@ use bytes::Bytes;
 use crate::codec::{DecodeError, Reader, Writer};
 pub use crate::fork::{ForkProof, SignedHeader};
 
-use crate::crypto::{Check, PreparedKey, Scheme, Signer, sha256, sha256_each};
+use crate::crypto::{Check, PreparedKey, Scheme, Signer, sha256};
 use crate::id::{Digest, NodeIndex, Signature, Timestamp};
 use crate::limits::Limits;
-use crate::merkle::LEAF;
+use crate::merkle::hash_leaves;
 use crate::roster::{ROSTER_MEMBERS_MAX, Roster};
 
 /// The format version of events made here.
@@ -23,6 +23,30 @@ pub const EVENT_VERSION: u16 = 1;
 const SIGNATURE_DOMAIN: &[u8] = b"dctrl/event/1\0";
 const ID_DOMAIN: &[u8] = b"dctrl/event-id/1\0";
 const PAYLOAD_DOMAIN: &[u8] = b"dctrl/event-payload/1\0";
+const LEAVES_DOMAIN: &[u8] = b"dctrl/event-leaves/1\0";
+
+/// What the digest of an event's transactions is taken over. The header does not say which, so that
+/// a proof of a fork has the same form either way.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum PayloadDigest {
+    /// Their encoding. Nodes of all releases accept it.
+    #[default]
+    OfBytes,
+    /// Their digests as leaves, which a block needs anyway. So each byte is hashed only once.
+    OfLeaves,
+}
+
+impl PayloadDigest {
+    fn of(self, encoded: &[u8], leaves: &[Digest]) -> Digest {
+        match self {
+            Self::OfBytes => sha256(PAYLOAD_DOMAIN, &[encoded]),
+            Self::OfLeaves => {
+                let leaves = Vec::from_iter(leaves.iter().map(|leaf| leaf.0));
+                sha256(LEAVES_DOMAIN, &[leaves.as_flattened()])
+            }
+        }
+    }
+}
 
 /// An other-parent: at most one per creator, never one of the event's own.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -169,6 +193,7 @@ pub struct Event {
     transactions: Arc<[Bytes]>,
     /// Their digests as leaves of a block.
     leaves: Arc<[Digest]>,
+    digest_kind: PayloadDigest,
     encoded: Bytes,
     header_bytes: usize,
 }
@@ -177,7 +202,18 @@ impl Event {
     /// Makes and signs an event. The header's count and digest of transactions
     /// are filled in from `transactions`.
     #[must_use]
-    pub fn create(mut header: EventHeader, transactions: &[Bytes], signer: &dyn Signer) -> Self {
+    pub fn create(header: EventHeader, transactions: &[Bytes], signer: &dyn Signer) -> Self {
+        Self::create_with(PayloadDigest::OfBytes, header, transactions, signer)
+    }
+
+    /// Like `create`, with either kind of digest.
+    #[must_use]
+    pub fn create_with(
+        digest_kind: PayloadDigest,
+        mut header: EventHeader,
+        transactions: &[Bytes],
+        signer: &dyn Signer,
+    ) -> Self {
         header.transaction_count = transactions.len();
         // The payload is hashed where it will stand, behind room for what depends on its digest.
         let header_bytes = header.encode().len();
@@ -189,8 +225,8 @@ impl Event {
         }
         let mut encoded = out.finish();
         let (front, payload) = encoded.split_at_mut(header_bytes + 64);
-        let leaves;
-        (header.payload_digest, leaves) = digests(payload, transactions);
+        let leaves = hash_leaves(transactions);
+        header.payload_digest = digest_kind.of(payload, &leaves);
         let head = header.encode();
         let signature = signer.sign(&[SIGNATURE_DOMAIN, &head].concat());
         front[..header_bytes].copy_from_slice(&head);
@@ -208,7 +244,8 @@ impl Event {
             id,
             header,
             transactions,
-            leaves,
+            leaves: leaves.into(),
+            digest_kind,
             encoded,
             header_bytes,
         }
@@ -241,16 +278,18 @@ impl Event {
         }
         input.end()?;
         let payload = &encoded[header_bytes + 64..];
-        let (digest, leaves) = digests(payload, &transactions);
-        if digest != header.payload_digest {
-            return Err(DecodeError::NotCanonical("the digest of the transactions"));
-        }
+        let leaves = hash_leaves(&transactions);
+        let digest_kind = [PayloadDigest::OfLeaves, PayloadDigest::OfBytes]
+            .into_iter()
+            .find(|kind| kind.of(payload, &leaves) == header.payload_digest)
+            .ok_or(DecodeError::NotCanonical("the digest of the transactions"))?;
         let id = sha256(ID_DOMAIN, &[&encoded[..header_bytes]]);
         Ok(Self {
             id,
             header,
             transactions: transactions.into(),
-            leaves,
+            leaves: leaves.into(),
+            digest_kind,
             encoded: encoded.clone(),
             header_bytes,
         })
@@ -272,6 +311,12 @@ impl Event {
     #[must_use]
     pub fn transactions(&self) -> &[Bytes] {
         &self.transactions
+    }
+
+    /// What the header's digest of the transactions is taken over.
+    #[must_use]
+    pub fn digest_kind(&self) -> PayloadDigest {
+        self.digest_kind
     }
 
     pub(crate) fn leaves(&self) -> &[Digest] {
@@ -350,12 +395,4 @@ fn signature_of(signed: &[u8]) -> Signature {
     let mut signature = [0; 64];
     signature.copy_from_slice(&signed[signed.len() - 64..]);
     Signature(signature)
-}
-
-/// Of the encoded payload, and of each transaction as a leaf. Together they take little longer than
-/// either, and the thread that orders has no payload left to hash.
-fn digests(payload: &[u8], transactions: &[Bytes]) -> (Digest, Arc<[Digest]>) {
-    let leaves = transactions.iter().map(|transaction| [LEAF, transaction]);
-    let all = sha256_each([[PAYLOAD_DOMAIN, payload]].into_iter().chain(leaves));
-    (all[0], all[1..].into())
 }

@@ -267,6 +267,9 @@ pub enum RefusalReason {
     /// The event is too far ahead of this node's clock to be taken now.
     #[error("the event is ahead of this node's clock")]
     ClockAhead,
+    /// The event has a kind of digest that not all nodes of this epoch know.
+    #[error("the event has a digest of a later protocol version")]
+    NewerDigest,
     /// The signer signed another header for this block before.
     #[error("the signer signed another header for the same block")]
     SignedTwice,

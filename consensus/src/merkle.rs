@@ -4,11 +4,11 @@
 //! an inner node never passes for a leaf. A list of n leaves splits at the
 //! largest power of two below n; nothing is duplicated or padded.
 
-use crate::crypto::{sha256, sha256_each};
+use crate::crypto::sha256;
 use crate::id::Digest;
 
 const EMPTY: &[u8] = b"dctrl/merkle/empty/1\0";
-pub(crate) const LEAF: &[u8] = b"\0";
+const LEAF: &[u8] = b"\0";
 const INNER: &[u8] = b"\x01";
 
 fn inner(left: &Digest, right: &Digest) -> Digest {
@@ -117,15 +117,21 @@ fn empty_root() -> Digest {
     sha256(EMPTY, &[])
 }
 
-fn hash_leaves(leaves: &[impl AsRef<[u8]>]) -> Vec<Digest> {
-    sha256_each(leaves.iter().map(|leaf| [LEAF, leaf.as_ref()]))
+pub(crate) fn hash_leaves(leaves: &[impl AsRef<[u8]>]) -> Vec<Digest> {
+    hash_each(LEAF, leaves.iter().map(AsRef::as_ref))
 }
 
 fn raise(level: &[Digest]) -> Vec<Digest> {
     let (pairs, odd) = level.as_chunks();
-    let mut raised = sha256_each(pairs.iter().map(|[left, right]| [INNER, &left.0, &right.0]));
+    let joined = Vec::from_iter(pairs.iter().map(|[left, right]| [left.0, right.0]));
+    let mut raised = hash_each(INNER, joined.iter().map(|pair| pair.as_flattened()));
     raised.extend(odd);
     raised
+}
+
+fn hash_each<'m>(domain: &[u8], messages: impl Iterator<Item = &'m [u8]>) -> Vec<Digest> {
+    let digests = dctrl_sha256::each(domain, &Vec::from_iter(messages));
+    digests.into_iter().map(Digest).collect()
 }
 
 #[cfg(test)]

@@ -126,6 +126,7 @@ fn gateway(
         transactions: Arc::new(|_| Err(refused("This node has no bitcoin backend."))),
         seen: Arc::default(),
         presence: Arc::default(),
+        indexes: Arc::default(),
         details: None,
         text_keys: None,
     })

@@ -432,6 +432,7 @@ impl Node {
             window: Arc::new(move |events_max| pipeline.window(events_max)),
             seen: Arc::default(),
             presence: Arc::default(),
+            indexes: Arc::new(dctrl_api::Indexes::of(&self.store)),
             details: None,
             text_keys: None,
             transactions: payout_inputs::reader(self.config.chain.clone()),

@@ -17,8 +17,17 @@ impl Day {
     /// Parses exactly the form `2027-01-31`, for the years 1900 to 3999.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
-        let day = Self(text.parse().ok()?);
-        ((1900..4000).contains(&day.0.year()) && day.to_string() == text).then_some(day)
+        let is_in_form = |(at, byte): (usize, u8)| match at {
+            4 | 7 => byte == b'-',
+            _ => byte.is_ascii_digit(),
+        };
+        (text.len() == 10 && text.bytes().enumerate().all(is_in_form)).then_some(())?;
+        let year = text[..4]
+            .parse()
+            .ok()
+            .filter(|it| (1900..4000).contains(it))?;
+        let date = Date::new(year, text[5..7].parse().ok()?, text[8..].parse().ok()?);
+        date.ok().map(Self)
     }
 
     /// Adds a number of days, which may be negative.

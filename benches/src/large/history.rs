@@ -1,8 +1,11 @@
 //! Writes the years of a club into the folder of a federation of one node.
 //!
 //! Every month each member gets an invoice, and all but one in forty pay it. Every day each machine
-//! sells two drinks from members' accounts. The node's own engine orders and applies all of that,
-//! with the clock set back.
+//! sells two drinks from members' accounts, and each tool is booked twice. The node's own engine
+//! orders and applies all of that, with the clock set back.
+
+mod books;
+mod workshop;
 
 use std::{fs, path::Path, time::Duration};
 
@@ -21,7 +24,7 @@ use dctrl_testnet::MACHINE;
 use serde_json::{Value, json};
 
 use super::Size;
-use crate::import::{DUES, SITE, club, member_id, site};
+use crate::import::{SITE, club, member_id, site};
 
 const DAY: Duration = Duration::from_secs(24 * 60 * 60);
 const SLOTS: u32 = 10;
@@ -72,6 +75,8 @@ pub(super) fn write(dir: &Path, size: Size) -> Result<()> {
         machines: (0..size.machines).map(|number| key(2, number)).collect(),
     };
     club.found(&mut writer)?;
+    club.open_books(&mut writer)?;
+    club.add_tools(&mut writer)?;
     for day in 0..days {
         clock::set_behind(DAY * (days - 1 - day));
         club.live(&mut writer, day)?;
@@ -213,15 +218,9 @@ impl Club {
         }
         let today = Zone::default().day(clock::now_ms());
         if today == today.first(0).plus(2) {
-            for number in (0..self.size.members).filter(|number| !is_late(*number)) {
-                let id = format!("{}-{number}", today.month());
-                writer.say(
-                    &self.operator,
-                    "dues.transfer",
-                    json!({"member_id": member_id(number), "amount": DUES, "id": id}),
-                )?;
-            }
+            self.keep_books(writer, today)?;
         }
+        self.book_tools(writer, day)?;
         for (number, key) in (0..).zip(&self.machines) {
             let beat = json!({"machine_id": machine_id(number), "incarnation": 1, "ready": true, "nonce": "00".repeat(8)});
             writer.say(key, "machine.heartbeat", beat)?;

@@ -14,8 +14,11 @@ use regex_lite::Regex;
 /// Where browsing starts. Forms are not sent, so searches and reports are named here.
 const STARTS: [&str; 5] = ["/", "/me", "/desk", SEARCH, "/desk/members?find=number123"];
 const SEARCH: &str = "/me/search?q=drink";
+pub(super) const MEMBER_DATA: &str = "/me/data";
 const REPORTS: &str = "/desk/reports";
-const REPORT_KINDS: [&str; 8] = [
+const REPORT_KINDS: [&str; 10] = [
+    "income",
+    "books",
     "members",
     "balances",
     "aging",
@@ -26,15 +29,26 @@ const REPORT_KINDS: [&str; 8] = [
     "settlement",
 ];
 /// Pages that go through all members or show all machines, with any query.
-const COVER_ALL: [&str; 4] = [
+const COVER_ALL: [&str; 6] = [
+    "/desk/books/donations",
+    "/desk/books?sort=*",
     "/desk/import?undo=check",
     "/desk/stock",
-    "/me/data",
+    MEMBER_DATA,
     "/shop",
 ];
 /// Measured as a job of its own.
 const BACKUP: &str = "/desk/server/backup";
 const ANSWER_LIMIT: Duration = Duration::from_secs(300);
+
+/// The search, the overview and the reports.
+pub(super) fn heaviest() -> impl Iterator<Item = String> {
+    let reports = REPORT_KINDS.map(|kind| format!("{REPORTS}?kind={kind}"));
+    [SEARCH, "/desk"]
+        .map(str::to_owned)
+        .into_iter()
+        .chain(reports)
+}
 
 /// Somebody's browser.
 #[derive(Clone)]
@@ -92,13 +106,6 @@ impl Browser {
         Ok(took)
     }
 
-    /// How long it takes until the search has all records in its index. Each search adds for two seconds.
-    pub(super) fn build_index(&self) -> Result<Duration> {
-        let begun = Instant::now();
-        while self.time(SEARCH)? >= Duration::from_secs(2) {}
-        Ok(begun.elapsed())
-    }
-
     /// One page of each kind that can be reached, by its path without ids and numbers.
     pub(super) fn crawl(&self) -> Result<BTreeMap<String, Page>> {
         let (link, id) = (
@@ -129,9 +136,9 @@ impl Browser {
             waiting.extend(links.map(|one| one[1].replace("&amp;", "&")));
             let covers_all = html.is_none()
                 || path.starts_with(REPORTS)
-                || COVER_ALL
-                    .iter()
-                    .any(|all| path == *all || path.starts_with(&format!("{all}?")));
+                || COVER_ALL.iter().any(|all| {
+                    kind == *all || path == *all || path.starts_with(&format!("{all}?"))
+                });
             found.insert(kind, (status == 200).then_some(Page { path, covers_all }));
         }
         Ok(found

@@ -61,6 +61,12 @@ impl Row {
         )
     }
 
+    /// Something that may take this long in the large federation.
+    pub(super) fn within(name: &str, times: &[Times; 2], limit_ms: f64) -> Self {
+        let medians = times.each_ref().map(|one| one.ms(50));
+        Self::new(name.to_owned(), "ms", medians, limit_ms)
+    }
+
     pub(super) fn screenful(name: &str, times: &[Times; 2]) -> [Self; 2] {
         let p99 = times.each_ref().map(|one| one.ms(99));
         [

@@ -4,12 +4,26 @@ use super::{Core, Stop, Unsent};
 use crate::crypto::sha256;
 use crate::dag::Slot;
 use crate::emit::{Busy, Decision, Front};
-use crate::event::{Event, EventHeader, ParentRef};
+use crate::event::{Event, EventHeader, ParentRef, PayloadDigest};
 use crate::id::{Digest, NodeIndex, Timestamp};
 use crate::interface::{Output, RefusalReason};
 use crate::record::Entry;
 
 impl Core {
+    /// The index of the present epoch's first block.
+    #[must_use]
+    pub fn first_block_of_epoch(&self) -> u64 {
+        self.finality.first_index()
+    }
+
+    /// Says which digest this node's events have from now on. Unless it is
+    /// [`PayloadDigest::OfLeaves`], such events of peers are refused, as older releases would. So the
+    /// driver must give the same answer on all nodes for an epoch, and give it when that begins.
+    /// Peers' events that came before that are fetched again.
+    pub fn set_digest_kind(&mut self, digest_kind: PayloadDigest) {
+        self.digest_kind = digest_kind;
+    }
+
     /// Makes an own event if it is time; otherwise says when to check again.
     pub(super) fn create_due(&mut self) -> Option<Timestamp> {
         let me = self.epoch.me()?;
@@ -98,7 +112,7 @@ impl Core {
             transaction_count: 0,
             payload_digest: Digest::ZERO,
         };
-        let event = Event::create(header, &transactions, &*self.signer);
+        let event = Event::create_with(self.digest_kind, header, &transactions, &*self.signer);
         let slot = match self.epoch.dag.insert(event.clone()) {
             Ok(slot) => slot,
             // As many of its own as a layer takes: others must go on first.

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use super::{Core, Stop};
 use crate::dag::Slot;
-use crate::event::{Event, ForkProof};
+use crate::event::{Event, ForkProof, PayloadDigest};
 use crate::id::{Digest, NodeIndex};
 use crate::interface::{Output, Recipient, RefusalReason};
 use crate::message::Message;
@@ -116,6 +116,10 @@ impl Core {
         }
         if header.timestamp.since(self.now) > self.config.limits.clock_ahead_max {
             self.refuse_member(header.creator, RefusalReason::ClockAhead);
+            return false;
+        }
+        if ![PayloadDigest::OfBytes, self.digest_kind].contains(&event.digest_kind()) {
+            self.refuse_member(header.creator, RefusalReason::NewerDigest);
             return false;
         }
         if self.epoch.is_me(header.creator) && self.stop.is_none() {

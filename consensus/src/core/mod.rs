@@ -26,7 +26,7 @@ use self::epoch::Epoch;
 use crate::catch_up::CatchUp;
 use crate::certificate::Certificate;
 use crate::crypto::Signer;
-use crate::event::Event;
+use crate::event::{Event, PayloadDigest};
 use crate::finality::Finality;
 use crate::id::{NodeIndex, PublicKey, Timestamp};
 use crate::interface::{
@@ -82,6 +82,7 @@ pub struct Core {
     /// Whose turn it is to be entrusted with a transaction.
     entrust_turn: usize,
     is_standby: bool,
+    digest_kind: PayloadDigest,
     contacts: BTreeMap<PublicKey, Contact>,
     /// Until when a sole voter waits for its standbys after a start.
     start_wait: Option<Timestamp>,
@@ -135,6 +136,7 @@ impl Core {
             question: None,
             entrust_turn: 0,
             is_standby: false,
+            digest_kind: PayloadDigest::default(),
             contacts: BTreeMap::new(),
             start_wait: None,
             recovery: None,

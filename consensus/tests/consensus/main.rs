@@ -4,6 +4,7 @@
 
 mod bytes_and_proofs;
 mod common;
+mod digests;
 mod epochs;
 mod federation;
 mod fork_bomb;

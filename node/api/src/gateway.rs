@@ -75,6 +75,8 @@ pub struct Gateway {
     pub seen: Arc<Seen>,
     /// Who follows an inbox, over whichever transport.
     pub presence: Arc<Presence>,
+    /// What makes searches, reports and members' data quick.
+    pub indexes: Arc<crate::Indexes>,
     /// The node's vault, if it has one.
     pub details: Option<Details>,
     /// The same vault's keys to personal texts.

@@ -20,6 +20,7 @@ mod follow;
 mod gateway;
 mod history;
 pub mod inbox;
+mod indexes;
 mod inputs;
 mod limits;
 mod lists;
@@ -29,6 +30,7 @@ pub mod node_client;
 mod page;
 mod presence;
 mod read;
+mod reading;
 mod refusal;
 pub mod rest;
 pub mod search;
@@ -49,6 +51,7 @@ pub use gateway::{
     TextKeys, Transactions, Waiting,
 };
 pub use history::{SideStores, with_history};
+pub use indexes::Indexes;
 pub use node_client::NodeClient;
 pub use presence::Presence;
 pub use read::ReadError;

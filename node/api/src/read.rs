@@ -25,7 +25,7 @@ pub enum ReadError {
     /// A stored protobuf message does not decode.
     #[error("what is stored cannot be decoded")]
     Message(#[from] prost::DecodeError),
-    /// The temporary file of the search cannot be used.
+    /// The file of an index cannot be used.
     #[error("the index cannot be used")]
     Index(#[from] rusqlite::Error),
 }

@@ -1,53 +1,47 @@
-//! Search, by SQLite's full-text index in a temporary file.
+//! Search, by SQLite's full-text index.
 //!
 //! Each word of a record is indexed once for each of its circles (`dctrl_ledger::circles`), as a
 //! term that begins with the circle's name. A query names only the reader's circles, so it never
 //! touches a record that is hidden from them. For the same reason, a hit's rank depends only on its
 //! own content, and not on how rare a word is among all records.
 //!
-//! The first search builds the index from the state, and each later one adds the new events. The
-//! index is only a cache: the reader's right to see each hit is checked against the current state.
+//! An index is only a cache: the reader's right to see each hit is checked against the current state.
 //!
-//! A data custodian files the words of encrypted texts too. A hit counts only if the reader may read
-//! the words that were found. After an erasure the index is made anew.
+//! Sales and payouts, which are most of the records, have a [lasting](crate::indexes) index. All else is
+//! in a temporary one, to which a data custodian adds the words of encrypted texts. A hit counts only if
+//! the reader may read the words that were found. After an erasure that index is made anew.
 
 mod index;
-mod reading;
 mod words;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use std::{
-    cmp::Reverse,
-    time::{Duration, Instant},
-};
+use std::{cmp::Reverse, time::Instant};
 
 use dctrl_auth::text_cipher::Keyring;
 use dctrl_ledger::{
     StateRead,
     audience::{self, Reader},
     circles,
-    search::{Document, EVENT, KINDS},
+    search::{self, Document, EVENT, KINDS},
 };
 use dctrl_ledger::{personal::Viewer, query};
 use dctrl_proto::v1::{BusBody, Refusal, SearchFacet, SearchHit, SearchReply, SearchRequest};
-use dctrl_store::Snapshot;
+use dctrl_store::{Snapshot, Store};
 
 use crate::Decryptor;
+use crate::reading::{Next, Reading};
 use crate::{read::ReadError, refusal::wrong_field};
 pub use index::Index;
-use reading::Reading;
 
 /// The maximum number of hits per kind. The newest are kept.
 const FOUND_MAX: usize = 500;
 const HITS_DEFAULT: usize = 20;
 const HITS_MAX: usize = 100;
-/// How long one query may spend bringing the index up to date.
-const READING_MAX: Duration = Duration::from_secs(2);
 
-/// A node's index, and how far it has read.
-pub(crate) struct Finder {
-    index: Index,
+/// The temporary index, and how far it has read.
+pub(crate) struct Temporary {
+    pub(crate) index: Index,
     reading: Reading,
     /// The height of the last erasure or change of custodians when the index was created.
     custody_changed: u64,
@@ -56,7 +50,7 @@ pub(crate) struct Finder {
     missing_keys: BTreeSet<String>,
 }
 
-impl Finder {
+impl Temporary {
     /// Whether the index may contain erased words, or lacks some that can now be decrypted.
     fn is_stale(&self, state: &dyn StateRead, keyring: Option<&Arc<Keyring>>) -> bool {
         let is_other = keyring.map(Arc::as_ptr) != self.keyring.as_ref().map(Arc::as_ptr);
@@ -69,46 +63,51 @@ impl Finder {
             || (is_other && self.missing_keys.iter().any(has_now))
     }
 
-    /// Answers a query with the finder in `slot`, creating it if needed. A read error discards it.
-    pub(crate) fn answer(
+    fn new(snapshot: &Snapshot<'_>) -> Result<Self, ReadError> {
+        Ok(Self {
+            index: Index::new()?,
+            reading: Reading::new(snapshot)?,
+            custody_changed: query::text_custody_changed(snapshot),
+            keyring: None,
+            missing_keys: BTreeSet::new(),
+        })
+    }
+
+    /// Indexes until `until`, and returns whether it has caught up. It makes the index in `slot` if that
+    /// is missing or stale, and leaves none after an error.
+    pub(crate) fn update(
         slot: &mut Option<Self>,
-        (snapshot, keyring): (&Snapshot<'_>, Option<Arc<Keyring>>),
-        (reader, decryptor): (&Reader, &Decryptor<'_>),
-        in_scope: &dyn Fn(&str) -> bool,
-        asked: &SearchRequest,
-    ) -> Result<SearchReply, ReadError> {
-        check(asked)?;
-        let mut finder = match slot
-            .take()
-            .filter(|finder| !finder.is_stale(snapshot, keyring.as_ref()))
-        {
-            Some(finder) => finder,
-            None => Self {
-                index: Index::new()?,
-                reading: Reading::default(),
-                custody_changed: query::text_custody_changed(snapshot),
-                keyring: None,
-                missing_keys: BTreeSet::new(),
-            },
+        store: &Store,
+        keyring: Option<Arc<Keyring>>,
+        until: Instant,
+    ) -> Result<bool, ReadError> {
+        let snapshot = &store.snapshot();
+        let mut own = match slot.take() {
+            Some(own) if !own.is_stale(snapshot, keyring.as_ref()) => own,
+            _ => Self::new(snapshot)?,
         };
         let all = Decryptor::new(snapshot, keyring.clone(), Viewer::trusted());
-        let is_whole =
-            finder
+        let (topics, mut is_whole) = (search::topics(|kind| kind != EVENT), false);
+        let followed = [&topics[..], &["role".to_owned()]].concat();
+        while !is_whole && Instant::now() < until {
+            let is_paging = own.reading.cursor.is_some();
+            match own
                 .reading
-                .go_on(&finder.index, snapshot, &all, Instant::now() + READING_MAX)?;
-        finder.missing_keys.extend(all.missing_keys());
-        finder.keyring = keyring;
-        let reply = find(&finder.index, decryptor, reader, in_scope, asked)?;
-        *slot = Some(finder);
-        Ok(SearchReply {
-            height: snapshot.height()?,
-            incomplete: !is_whole,
-            ..reply
-        })
+                .next(snapshot, if is_paging { &topics } else { &followed })?
+            {
+                Next::Take(events) => own.index.hear(&all, &events)?,
+                Next::Rest => is_whole = true,
+                Next::StartAgain => own = Self::new(snapshot)?,
+            }
+        }
+        own.missing_keys.extend(all.missing_keys());
+        *slot = Some(Self { keyring, ..own });
+        Ok(is_whole)
     }
 }
 
-fn check(asked: &SearchRequest) -> Result<(), Refusal> {
+/// Refuses an unknown kind.
+pub(crate) fn check(asked: &SearchRequest) -> Result<(), Refusal> {
     if asked.kind.is_empty() || KINDS.contains(&asked.kind.as_str()) {
         return Ok(());
     }
@@ -119,12 +118,12 @@ fn check(asked: &SearchRequest) -> Result<(), Refusal> {
     ))
 }
 
-/// Searches the index for a reader, within the topics that their token allows.
+/// Searches the temporary and the lasting index for a reader, within the topics that their token allows.
 ///
 /// # Errors
 /// If the index file cannot be read.
 pub fn find(
-    index: &Index,
+    [temporary, lasting]: [&Index; 2],
     decryptor: &Decryptor<'_>,
     reader: &Reader,
     in_scope: &dyn Fn(&str) -> bool,
@@ -137,6 +136,7 @@ pub fn find(
     );
     let (mut facets, mut hits) = (Vec::new(), Vec::new());
     for &kind in KINDS.iter().filter(|_| !words.is_empty()) {
+        let index = if kind == EVENT { lasting } else { temporary };
         let mut found = index.find(&circles, kind, &words, FOUND_MAX + 1, |one| {
             in_scope(&one.topic)
                 && one

@@ -48,7 +48,7 @@ use tonic::{Request, Response, Status};
 
 use crate::{
     Access, Gateway, block, dag, follow, inputs, limits, lists, money, page::Page, refusal,
-    rest::drafts::Drafts, search::Finder, status,
+    rest::drafts::Drafts, status,
 };
 
 /// The scope of what reveals all topics, as the books do.
@@ -69,7 +69,8 @@ pub struct Service {
     reports: Arc<Semaphore>,
     streams: Capacity,
     drafts: Drafts,
-    finder: Arc<Mutex<Option<Finder>>>,
+    /// Searches take turns.
+    searches: Arc<Mutex<()>>,
 }
 
 impl Service {
@@ -86,7 +87,7 @@ impl Service {
             reports: Arc::new(Semaphore::new(1)),
             streams: Capacity::new(limits::FOLLOWERS_MAX, limits::FOLLOWERS_EACH_MAX),
             drafts: Drafts::default(),
-            finder: Arc::default(),
+            searches: Arc::default(),
         }
     }
 

@@ -82,6 +82,7 @@ fn gateway(store: Store) -> Gateway {
         transactions: Arc::new(|_| Err(alone())),
         seen: Arc::default(),
         presence: Arc::default(),
+        indexes: Arc::default(),
         details: None,
         text_keys: None,
     }

@@ -3,6 +3,7 @@
 
 mod actions;
 mod export;
+pub mod owners;
 mod viewer;
 
 pub use crate::core::personal::{ActionTexts, TextUse};

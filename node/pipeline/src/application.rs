@@ -4,7 +4,7 @@
 use std::any::Any;
 
 use bytes::Bytes;
-use dctrl_consensus::{Block, Digest, PublicKey, Roster};
+use dctrl_consensus::{Block, Digest, PublicKey, Roster, event::PayloadDigest};
 use dctrl_ledger::{ChangeSet, StateRead};
 
 use crate::{Diverged, Superseded};
@@ -56,6 +56,12 @@ pub trait Application {
     /// Whether this node is a standby of the present roster.
     fn is_standby(&self, _state: &dyn StateRead) -> bool {
         false
+    }
+
+    /// The digest of events in the epoch that begins with the block at `first_height`. It may depend only
+    /// on the blocks before that one.
+    fn digest_kind(&self, _state: &dyn StateRead, _first_height: u64) -> PayloadDigest {
+        PayloadDigest::OfBytes
     }
 
     /// A member that makes no events asks this node to submit a transaction.

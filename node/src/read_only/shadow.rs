@@ -21,7 +21,9 @@ fn copy(from: &Path, to: &Path) -> io::Result<()> {
     for entry in fs::read_dir(from)? {
         let entry = entry?;
         let (from, to, kind) = (entry.path(), to.join(entry.file_name()), entry.file_type()?);
-        if kind.is_dir() {
+        if entry.file_name() == dctrl_store::INDEX_FOLDER {
+            continue;
+        } else if kind.is_dir() {
             fs::create_dir(&to)?;
             copy(&from, &to)?;
         } else if from.extension().is_some_and(|it| it == "sst") {

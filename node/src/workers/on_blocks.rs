@@ -19,8 +19,8 @@ use dctrl_workers::{
     custody::CustodyWorker,
     doubts::DoubtWorker,
     email::{Links, OutboxSender},
+    indexes::IndexWorker,
     partners,
-    reports::ReportWorker,
     sso::LogoutWorker,
     webhook::WebhookSender,
 };
@@ -75,7 +75,7 @@ impl Starter<'_> {
         }
         all.push(self.start("api-keys", ApiKeyReporter(self.client()))?);
         all.push(self.start("doubts", DoubtWorker(self.client()))?);
-        all.push(self.start("reports", ReportWorker(self.client()))?);
+        all.push(self.start("indexes", IndexWorker::new(self.gateway.clone()))?);
         let files = ReplicationWorker::new(self.client(), hosting.clone());
         let addons = AddonWorker::new(self.client(), hosting.clone(), config.addons.sites.clone());
         all.extend([self.start("files", files)?, self.start("addons", addons)?]);

@@ -88,7 +88,15 @@ fn of_the_store(folder: &Path) -> io::Result<Vec<String>> {
         let Some(name) = name.to_str() else {
             continue;
         };
-        let ours = [JOURNAL, export::FOLDER, "CURRENT", "IDENTITY", "LOCK"].contains(&name)
+        let ours = [
+            JOURNAL,
+            crate::INDEX_FOLDER,
+            export::FOLDER,
+            "CURRENT",
+            "IDENTITY",
+            "LOCK",
+        ]
+        .contains(&name)
             || [".sst", ".dbtmp", ".log"]
                 .iter()
                 .any(|end| name.ends_with(end))

@@ -6,6 +6,9 @@ use rocksdb::{ColumnFamily, DB};
 /// The folder of the journal, next to RocksDB's files.
 pub(crate) const JOURNAL: &str = "journal";
 
+/// The folder of the indexes that are derived from the store.
+pub const INDEX_FOLDER: &str = "indexes";
+
 /// Version of everything in this file. Another version is refused.
 pub(crate) const SCHEMA_VERSION: u32 = 2;
 

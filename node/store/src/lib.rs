@@ -58,6 +58,7 @@ mod store;
 
 pub use aside::{Extent, aside_folder, set_aside};
 pub use batch::{Batch, Part};
+pub use columns::INDEX_FOLDER;
 pub use crash::CRASH_POINTS;
 pub use dctrl_consensus::snapshot::StateManifest;
 pub use error::{Blame, StoreError};

@@ -19,6 +19,7 @@
 use std::collections::BTreeSet;
 
 use dctrl_consensus::{Digest, merkle};
+use dctrl_proto::{topic::matches_any, v1::BusBody};
 use prost::Message;
 
 use crate::columns::{self, number_key};
@@ -152,6 +153,21 @@ impl Snapshot<'_> {
             return Err(broken());
         }
         Ok(Some(all))
+    }
+
+    /// The events of a block whose topic matches one of `topics`, whether or not it is final yet.
+    ///
+    /// # Errors
+    /// If the block is not kept any more, the disk cannot be read, or it holds invalid data.
+    pub fn events(&self, height: u64, topics: &[String]) -> Result<Vec<BusBody>, StoreError> {
+        let Some(all) = self.outputs(height)? else {
+            let first = self.first_block()?;
+            return Err(StoreError::Pruned { first });
+        };
+        let is_wanted = |leaf: &&Vec<u8>| topic(leaf).is_some_and(|it| matches_any(topics, &it));
+        let decode = |leaf: &Vec<u8>| BusBody::decode(leaf.as_slice());
+        let events: Result<_, _> = all.iter().filter(is_wanted).map(decode).collect();
+        events.map_err(|_| damaged(columns::OUTPUTS, height))
     }
 
     /// Lists the pieces of a block, beginning with the one that holds the leaf `from`:

@@ -156,6 +156,12 @@ impl Store {
         })))
     }
 
+    /// Where the node keeps what it derives from this store. A backup leaves it out.
+    #[must_use]
+    pub fn index_folder(&self) -> PathBuf {
+        self.0.home.join(columns::INDEX_FOLDER)
+    }
+
     /// An empty batch.
     #[must_use]
     pub fn begin(&self) -> Batch {

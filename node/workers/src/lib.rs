@@ -16,10 +16,10 @@ pub mod email;
 pub mod event_logger;
 pub mod exchange_rates;
 pub mod incidents;
+pub mod indexes;
 pub mod machine;
 pub mod partners;
 pub mod readiness;
-pub mod reports;
 pub mod sso;
 pub mod webhook;
 

@@ -202,7 +202,7 @@ pub(crate) async fn submit_as(
         .unwrap_or_else(|| RequestId::fresh(now_ms()));
     let fields = action.payload_to_json(&payload);
     let signed = sign(identity, context, request, action, payload).await?;
-    let mut outcome = hand_in(context, args, request, signed).await?;
+    let mut outcome = hand_in(context, args, request, signed, Vec::new()).await?;
     outcome.reply.sentence = sentence(action, &fields, &outcome.reply.reply);
     Ok(outcome)
 }
@@ -256,6 +256,7 @@ async fn hand_in(
     args: &SubmitArgs,
     request: RequestId,
     action: SignedAction,
+    following: Vec<SignedAction>,
 ) -> Result<Answered<Outcome>, Failure> {
     let (id, request_id) = (action_id(&action), hex::encode(request.0));
     let message = SubmitRequest {
@@ -263,6 +264,7 @@ async fn hand_in(
         wait_for: Stage::from(args.wait).into(),
         timeout_ms: args.timeout * 1000,
         prove: true,
+        following,
     };
     let timeout = Duration::from_secs(args.timeout.into()) + TRANSIT;
     let sent = Cell::new(0);

@@ -17,14 +17,12 @@ use crate::Decryptor;
 const NUMBER_BITS: u32 = 18;
 
 const SCHEMA: &str = "
-    PRAGMA journal_mode = OFF;
-    PRAGMA synchronous = OFF;
-    CREATE TABLE records (number INTEGER PRIMARY KEY, name TEXT UNIQUE, rests_on TEXT, body BLOB);
-    CREATE INDEX resting ON records (rests_on) WHERE rests_on IS NOT NULL;
-    CREATE VIRTUAL TABLE terms USING fts5 (
+    CREATE TABLE IF NOT EXISTS records (number INTEGER PRIMARY KEY, name TEXT UNIQUE, rests_on TEXT, body BLOB);
+    CREATE INDEX IF NOT EXISTS resting ON records (rests_on) WHERE rests_on IS NOT NULL;
+    CREATE VIRTUAL TABLE IF NOT EXISTS terms USING fts5 (
         words, content = '', contentless_delete = 1, detail = none, tokenize = \"ascii tokenchars '-_'\"
     );
-    CREATE VIRTUAL TABLE uses USING fts5vocab (terms, instance);";
+    CREATE VIRTUAL TABLE IF NOT EXISTS uses USING fts5vocab (terms, instance);";
 
 /// A prefix with at most this many completions is queried as separate whole words.
 const COMPLETIONS_MAX: usize = 8;
@@ -52,8 +50,18 @@ impl Index {
     /// If SQLite cannot make it.
     pub fn new() -> Result<Self> {
         let connection = Connection::open("")?;
+        connection.execute_batch("PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF;")?;
+        Self::within(connection)
+    }
+
+    /// Uses the index in a database, which gets an empty one if it has none.
+    pub(crate) fn within(connection: Connection) -> Result<Self> {
         connection.execute_batch(SCHEMA)?;
         Ok(Self(connection))
+    }
+
+    pub(crate) fn connection(&self) -> &Connection {
+        &self.0
     }
 
     #[cfg(test)]
@@ -62,17 +70,12 @@ impl Index {
         self.0.query_row(count, [], |row| row.get(0))
     }
 
-    pub(super) fn clear(&self) -> Result<()> {
-        self.0
-            .execute_batch("DELETE FROM records; INSERT INTO terms (terms) VALUES ('delete-all');")
-    }
-
     /// Indexes events, taking their audiences from the decryptor's state.
     ///
     /// # Errors
     /// If its file cannot be written.
     pub fn hear(&self, decryptor: &Decryptor<'_>, bodies: &[BusBody]) -> Result<()> {
-        let transaction = self.0.unchecked_transaction()?;
+        self.0.execute_batch("SAVEPOINT events")?;
         let mut unwritten = BTreeMap::new();
         for one in bodies {
             self.file(decryptor, one, &mut unwritten)?;
@@ -99,7 +102,7 @@ impl Index {
         for (number, terms) in unwritten {
             add.execute(params![number, terms])?;
         }
-        transaction.commit()
+        self.0.execute_batch("RELEASE events")
     }
 
     /// Writes a record, and adds its terms to `unwritten` by its number.

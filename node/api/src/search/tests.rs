@@ -167,7 +167,7 @@ impl World {
             ..SearchRequest::default()
         };
         find(
-            &self.index,
+            [&self.index; 2],
             &without_keys(&self.state),
             &self.reader(who),
             &|_| true,
@@ -189,7 +189,7 @@ impl World {
         let all = records::page(
             &self.state,
             &Reader::Officer,
-            &dctrl_ledger::search::topics(),
+            &dctrl_ledger::search::topics(|_| true),
             &[],
             0,
         )
@@ -381,7 +381,7 @@ fn records_that_come_together_are_written_as_one_segment_and_the_last_version_co
         let asset = json!({"asset_id": "tool", "site_id": "hall", "name": name, "expected_version": version});
         bodies.extend(world.apply_unindexed("olga", "asset.set", asset).1);
     }
-    world.index.clear().unwrap();
+    world.index = Index::new().unwrap();
     world
         .index
         .hear(&without_keys(&world.state), &bodies)

@@ -25,6 +25,22 @@ const EXPIRED: &str = "action.expired";
 /// How long an action of the node itself may wait for its order.
 const EXPIRY_MS: u64 = 60_000;
 
+/// The most actions that can follow the first in one request.
+const FOLLOWING_MAX: usize = 100;
+
+fn check_sizes(first: &SignedAction, following: &[SignedAction]) -> Result<(), Status> {
+    if following.len() > FOLLOWING_MAX {
+        let message = format!("At most {FOLLOWING_MAX} actions can follow the first.");
+        return Err(refusal::invalid("submit.following", "following", message));
+    }
+    let mut all = following.iter().chain([first]);
+    if all.any(|action| action.encoded_len() > ACTION_BYTES_MAX) {
+        let message = format!("An action has at most {ACTION_BYTES_MAX} bytes.");
+        return Err(refusal::invalid("action.size", "action", message));
+    }
+    Ok(())
+}
+
 impl Service {
     /// Signs an action, submits it and waits until it is ordered.
     ///
@@ -83,31 +99,42 @@ impl Service {
                 "There is no action in the request.",
             )
         })?;
-        if action.encoded_len() > ACTION_BYTES_MAX {
-            let message = format!("An action has at most {ACTION_BYTES_MAX} bytes.");
-            return Err(refusal::invalid("action.size", "action", message));
-        }
+        check_sizes(&action, &request.following)?;
         let question = question(&action, request.prove);
         let _waiter = self.waiter()?;
         let submit = Arc::clone(&self.gateway.submit);
-        let submitted = tokio::task::spawn_blocking(move || submit(action))
+        let submit_all = move || {
+            submit(action)?;
+            let taken = request
+                .following
+                .into_iter()
+                .map_while(|next| submit(next).ok());
+            Ok::<u32, Refusal>(taken.map(|_| 1).sum())
+        };
+        let submitted = tokio::task::spawn_blocking(submit_all)
             .await
             .map_err(|_| Status::internal("the submission was cut off"))?;
         // What came too late has an end too, which the ledger's time determines.
-        let (wanted, refused) = match submitted {
-            Ok(_) => (wanted, None),
-            Err(refused) if refused.rule == EXPIRED => (Stage::Final, Some(refused)),
+        let (wanted, refused, following_taken) = match submitted {
+            Ok(taken) => (wanted, None, taken),
+            Err(refused) if refused.rule == EXPIRED => (Stage::Final, Some(refused), 0),
             Err(refused) => return Err(refusal::status(&refused)),
         };
         let reached = stage::wait(&self.gateway, &self.stopped, &question, wanted, timeout);
+        let reply = |reached| {
+            Response::new(SubmitReply {
+                following_taken,
+                ..reached
+            })
+        };
         match (reached.await?, refused) {
-            (Some(reached), _) if reached.stage() >= wanted => Ok(Response::new(reached)),
+            (Some(reached), _) if reached.stage() >= wanted => Ok(reply(reached)),
             (_, Some(refused)) => Err(refusal::status(&refused)),
             (reached, None) => {
                 // It was taken a moment ago, whatever has become of it since.
                 let reached = reached.unwrap_or_else(|| received(&question));
                 if reached.stage() >= wanted {
-                    Ok(Response::new(reached))
+                    Ok(reply(reached))
                 } else {
                     Err(stage::too_late(wanted, &reached, timeout))
                 }

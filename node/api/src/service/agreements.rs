@@ -10,7 +10,7 @@ use dctrl_proto::v1::{
 use tonic::Request;
 
 use super::{Answer, Service};
-use crate::{mask::Mask, search::Finder};
+use crate::{mask::Mask, search};
 
 impl Service {
     pub(super) async fn contract(
@@ -77,16 +77,30 @@ impl Service {
         });
         let is_whole = elsewhere.await?.into_inner().is_empty();
         let _waiter = self.waiter()?;
-        let mut finder = Arc::clone(&self.finder).lock_owned().await;
-        let keyring = self.gateway.keyring();
+        let (turn, gateway) = (
+            Arc::clone(&self.searches).lock_owned().await,
+            self.gateway.clone(),
+        );
         let found = self.read_texts(asker.clone(), move |snapshot, reader, decryptor| {
-            Finder::answer(
-                &mut finder,
-                (snapshot, keyring),
-                (reader, decryptor),
-                &|topic| asker.reads(topic),
-                request.get_ref(),
-            )
+            let (_turn, asked) = (turn, request.get_ref());
+            search::check(asked)?;
+            let (reply, is_whole) =
+                gateway
+                    .indexes
+                    .search(&gateway.store, gateway.keyring(), |indexes| {
+                        search::find(
+                            indexes,
+                            decryptor,
+                            reader,
+                            &|topic| asker.reads(topic),
+                            asked,
+                        )
+                    })?;
+            Ok(SearchReply {
+                height: snapshot.height()?,
+                incomplete: !is_whole,
+                ..reply
+            })
         });
         let found = found.await?;
         Ok(if is_whole {

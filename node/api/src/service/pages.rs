@@ -1,6 +1,6 @@
 //! Reads for the node's own pages, which ask for the few records that they show.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, ops::Range};
 
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::{
@@ -8,8 +8,8 @@ use dctrl_ledger::{
     query, records,
 };
 use dctrl_proto::v1::{
-    BusBody, ClubDocument, ClubReply, Guest, Invitation, LightningInvoice, MachineId, MachineView,
-    MemberId, Refusal, Sats, SignInState, SiteId, Vend, VendChanged, bus_body::Event,
+    BookLine, BusBody, ClubDocument, ClubReply, Guest, Invitation, LightningInvoice, MachineId,
+    MachineView, MemberId, Refusal, Sats, SignInState, SiteId, Vend, VendChanged, bus_body::Event,
 };
 use tonic::Request;
 
@@ -53,6 +53,27 @@ impl Service {
                 &id,
                 version,
             ))
+        })
+        .await
+    }
+
+    /// Some of the lines of a club's year, and how many it has: [`query::newest_book_lines`].
+    ///
+    /// # Errors
+    /// The caller may not read the club's records.
+    pub async fn newest_book_lines(
+        &self,
+        request: Request<(SiteId, i16)>,
+        shown: impl FnOnce(usize) -> Range<usize> + Send + 'static,
+    ) -> Answer<(usize, Vec<BookLine>)> {
+        let (asker, gateway) = (self.asker_for("club", &request)?, self.gateway.clone());
+        self.read_for(asker.clone(), move |snapshot, reader| {
+            let (site_id, year) = request.get_ref();
+            let (total, mut lines) =
+                query::newest_book_lines(snapshot, reader, (site_id, *year), shown)?;
+            let decryptor = asker.decryptor(snapshot, &gateway);
+            lines.iter_mut().for_each(|line| decryptor.all(line));
+            Ok((total, lines))
         })
         .await
     }

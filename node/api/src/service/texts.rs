@@ -224,7 +224,7 @@ impl Service {
         .await
     }
 
-    /// One at a time, like reports: it reads whole tables.
+    /// One at a time, like reports: without an index, it reads whole tables.
     pub(super) async fn personal_data(
         &self,
         request: Request<GetPersonalDataRequest>,
@@ -245,6 +245,10 @@ impl Service {
         });
         let (is_own, id) = own.await.map(Response::into_inner)?;
         let turn = Arc::clone(&self.reports).acquire_owned().await;
+        let (indexes, store) = (
+            Arc::clone(&self.gateway.indexes),
+            self.gateway.store.clone(),
+        );
         self.read_texts(asker, move |snapshot, reader, decryptor| {
             let _turn = turn;
             if is_own && !receipts_from.is_empty() {
@@ -255,7 +259,9 @@ impl Service {
                     personal::RECEIPTS_MAX,
                 )?);
             }
-            let mut data = personal::personal_data(snapshot, reader, &id, is_own)?;
+            let mut data = indexes.with_owners(&store, |owners| {
+                personal::personal_data(snapshot, owners, reader, &id, is_own)
+            })?;
             let mut view = [MembershipView {
                 person: data.person.clone(),
                 ..MembershipView::default()

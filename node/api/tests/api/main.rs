@@ -8,6 +8,7 @@
 mod acknowledged;
 mod closed;
 mod inbox;
+mod indexes;
 mod rest;
 mod sockets;
 mod support;
@@ -36,7 +37,7 @@ fn submit(
         action: Some(action),
         wait_for: wait_for.into(),
         timeout_ms,
-        prove: false,
+        ..SubmitRequest::default()
     }
 }
 
@@ -242,6 +243,37 @@ async fn a_resubmitted_action_gives_the_same_receipt_and_no_second_effect() {
         .unwrap()
         .into_inner();
     assert_eq!(products.products[0].version, 1);
+}
+
+#[tokio::test]
+async fn following_actions_are_taken_in_their_order_up_to_the_first_refusal() {
+    let node = TestNode::start().await;
+    let mut client = node.client().await;
+    let [first, second, third, mut forged, last] =
+        ["a", "b", "c", "d", "e"].map(|id| node.product(id));
+    forged.signature[0] ^= 1;
+    let with = |first: &dctrl_proto::v1::SignedAction, following| SubmitRequest {
+        following,
+        ..submit(first.clone(), Stage::Received, 0)
+    };
+    let too_many = client.submit(with(&first, vec![last.clone(); 101])).await;
+    assert_eq!(
+        from_status(&too_many.unwrap_err()).unwrap().rule,
+        "submit.following"
+    );
+    client
+        .submit(with(&forged, vec![last.clone()]))
+        .await
+        .unwrap_err();
+    let reply = client.submit(with(
+        &first,
+        vec![second.clone(), third.clone(), forged, last],
+    ));
+    assert_eq!(reply.await.unwrap().into_inner().following_taken, 2);
+    let height = node.order();
+    let block = client.get_block(GetBlockRequest { height }).await.unwrap();
+    let ids = [first, second, third].map(|it| dctrl_proto::action::action_id(&it).to_vec());
+    assert_eq!(block.into_inner().action_ids, ids);
 }
 
 #[tokio::test]

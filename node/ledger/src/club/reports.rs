@@ -7,9 +7,10 @@ mod currencies;
 mod invoices;
 pub(crate) mod log;
 mod money;
-pub(crate) mod opening;
+mod opening;
 mod period;
 mod running;
+pub(crate) mod sums;
 
 use std::collections::BTreeMap;
 

@@ -8,6 +8,7 @@ mod assignment;
 pub(super) mod attachments;
 mod claims;
 pub(super) mod lines;
+pub(crate) mod newest;
 mod payments;
 pub(crate) mod query;
 pub(super) mod settings;
@@ -77,6 +78,7 @@ pub(crate) static FEATURE: Feature = Feature {
             claim_texts(key, value, visit)
         }),
     ],
+    watched: &[LINES],
     audit: lines::audit,
     ..Feature::NONE
 };

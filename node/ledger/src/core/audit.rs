@@ -62,14 +62,15 @@ impl ChangedRow<'_> {
 /// When something does not add up.
 pub(crate) fn block(scope: &Scope<'_>) {
     let mut sums = Sums::default();
+    let checks = Vec::from_iter(feature::all().filter_map(|feature| feature.check_invariants));
     for (key, value) in scope.overlay().changes() {
         let change = ChangedRow {
             scope,
             key,
             value: value.as_deref(),
         };
-        for feature in feature::all() {
-            (feature.check_invariants)(&change, &mut sums);
+        for check in &checks {
+            check(&change, &mut sums);
         }
     }
     let problems: Vec<String> = sums.problems().collect();

@@ -57,7 +57,7 @@ pub(crate) struct Feature {
     /// Called at the end of a block, after the last action.
     pub(crate) conclude: fn(&mut Scope<'_>),
     /// Checks a row that a block changed. A violation stops the process and discards the block.
-    pub(crate) check_invariants: fn(&ChangedRow<'_>, &mut Sums),
+    pub(crate) check_invariants: Option<fn(&ChangedRow<'_>, &mut Sums)>,
     /// Checks all of its rows and reports inconsistencies.
     pub(crate) audit: fn(&dyn StateRead, &mut Findings),
     /// Its tables whose changes the node's [cache](super::cache) follows, for queries.
@@ -232,7 +232,7 @@ impl Feature {
         realign: |_| {},
         heard: |_, _| {},
         conclude: |_| {},
-        check_invariants: |_, _| {},
+        check_invariants: None,
         audit: |_, _| {},
         watched: &[],
         awaits_heartbeat: |_, _, _| false,

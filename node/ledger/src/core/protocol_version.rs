@@ -17,7 +17,8 @@ pub(crate) fn approves(envelope: &Envelope) -> bool {
 }
 
 /// The protocol version that the block at `height` ran under.
-pub(crate) fn at(state: &dyn StateRead, height: u64) -> u32 {
+#[must_use]
+pub fn at(state: &dyn StateRead, height: u64) -> u32 {
     let mut number = tables::meta(state).rules;
     while number > 0 {
         match state.get(&keys::protocol_version(number)) {

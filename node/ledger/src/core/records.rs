@@ -48,6 +48,9 @@ pub(crate) enum DataCopy {
     IfNamed,
     /// Also records that the member owns by audience, such as a payment that only names its sale.
     IfNamedOrOwned,
+    /// Records that the member owns, in a table that grows with the years. Nodes keep an index of them,
+    /// for which this gives the key of an event's row. No other member may see such a record.
+    Indexed(fn(&Event) -> Option<Vec<u8>>),
 }
 
 impl Source {

@@ -6,7 +6,8 @@ use dctrl_proto::v1::bus_body::Event;
 
 use crate::core::records::sources;
 
-/// The kind of sales and payouts, which are listed after all other hits.
+/// The kind of sales and payouts, which are listed after all other hits. Their index outlasts a restart,
+/// so they may have no encrypted text, and their circles may change only with the record.
 pub const EVENT: &str = "event";
 
 /// How the records of one source are searched.
@@ -33,10 +34,10 @@ pub static KINDS: LazyLock<Vec<&str>> = LazyLock::new(|| {
     kinds
 });
 
-/// The topics of the records that are searched.
+/// The topics of the records that are searched, for the kinds that are `wanted`.
 #[must_use]
-pub fn topics() -> Vec<String> {
-    let searched = sources().filter(|source| source.search.is_some());
+pub fn topics(wanted: impl Fn(&str) -> bool) -> Vec<String> {
+    let searched = sources().filter(|source| source.search.is_some_and(|it| wanted(it.kind)));
     searched.map(|source| source.topic.to_owned()).collect()
 }
 

@@ -285,6 +285,12 @@ impl<'s> Overlay<'s> {
 
     /// At the end, the changes and the state below them.
     pub(crate) fn into_parts(self) -> (ChangeSet, Remembered<'s>) {
+        // The digest needs the old value of each.
+        let rows = self.base.rows.borrow();
+        let unread = self.changes.keys().filter(|key| !rows.contains_key(*key));
+        let unread = Vec::from_iter(unread.cloned());
+        drop(rows);
+        self.read_ahead(unread);
         (self.changes, self.base)
     }
 }

@@ -87,7 +87,7 @@ pub(crate) static FEATURE: Feature = Feature {
     heard: heard::heard,
     conclude: settle::settle,
     recovered: settle::recovered,
-    check_invariants: audit::check_invariants,
+    check_invariants: Some(audit::check_invariants),
     audit: audit::full,
     ..Feature::NONE
 };

@@ -102,7 +102,8 @@ fn was_down(scope: &Scope<'_>) -> bool {
 
 /// The emails to a member that are still known.
 pub(crate) fn of_member(state: &dyn StateRead, member_id: &MemberId) -> Vec<MemberMail> {
-    tables::rows(state, keys::EMAILS)
+    tables::mentioning(state, keys::EMAILS, member_id)
+        .map(|(key, value)| tables::decode(&key, &value))
         .filter(|one: &MemberMail| one.member_id == member_id)
         .collect()
 }

@@ -20,7 +20,7 @@ use crate::money::{debts, provisional};
 pub(crate) static FEATURE: Feature = Feature {
     name: "books",
     tables: &[keys::TABLES],
-    check_invariants: audit::check_invariants,
+    check_invariants: Some(audit::check_invariants),
     audit: audit::full,
     watched: &[keys::JOURNAL],
     provable: &[Provable {

@@ -38,7 +38,7 @@ pub(crate) static FEATURE: Feature = Feature {
     actions: actions![ChainObserve, ChainSight, PaymentObserve],
     records: &[records::TIP, records::PAYMENTS],
     realign,
-    check_invariants: audit::check_invariants,
+    check_invariants: Some(audit::check_invariants),
     audit: audit::full,
     deadlines: &[&recount::QUEUE],
     ..Feature::NONE

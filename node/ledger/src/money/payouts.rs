@@ -111,7 +111,7 @@ pub(crate) static FEATURE: Feature = Feature {
         }
     },
     realign: tip_moved,
-    check_invariants: audit::check_invariants,
+    check_invariants: Some(audit::check_invariants),
     audit: audit::full,
     provable: &[
         Provable::for_officers(keys::PAYOUTS),

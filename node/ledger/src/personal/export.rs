@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{BusBody, JournalEntry, MemberId, Passage, PersonalData, Receipt, Refusal};
 
+use super::owners::{OwnRows, OwnerIndex, account_holders};
 use crate::StateRead;
 use crate::club::{clubs, contracts, doors, fobs, reports, treasury};
 use crate::core::audience::{Audience, Reader, Whose};
@@ -18,13 +19,15 @@ use crate::money::books;
 /// The most receipts per page of an export. An operator can have hundreds of thousands.
 pub const RECEIPTS_MAX: usize = 2_000;
 
-/// All that is stored about a member except their details, with its texts still encrypted. It reads
-/// whole tables. `is_own` says that the member is asking; others get only what `reader` may see.
+/// All that is stored about a member except their details, with its texts still encrypted. Without an
+/// index, it reads every row of every year. `is_own` says that the member is asking; others get only
+/// what `reader` may see.
 ///
 /// # Errors
 /// NOTFOUND.
 pub fn personal_data(
     state: &dyn StateRead,
+    index: Option<&dyn OwnerIndex>,
     reader: &Reader,
     member_id: &MemberId,
     is_own: bool,
@@ -40,7 +43,8 @@ pub fn personal_data(
                 .site,
         )
     };
-    let records = records(state, reader, member_id);
+    let rows = &OwnRows::new(state, index, member_id);
+    let records = records(state, rows, reader, member_id);
     let versions = records.iter().flat_map(|body| match &body.event {
         Some(Event::Contract(contract)) => contracts::texts::versions(state, contract),
         _ => Vec::new(),
@@ -55,7 +59,8 @@ pub fn personal_data(
         true => signed_by(state, member_id, "", RECEIPTS_MAX)?,
         false => PersonalData::default(),
     };
-    let history = reports::log::mentioning(state, member_id).filter(|row| {
+    let history = rows.of(reports::log::LOG);
+    let history = history.map(|(key, value)| tables::decode(&key, &value)).filter(|row: &BusBody| {
         matches!(&row.event, Some(Event::Membership(one)) if one.member_id == member_id && may_read(one.site_id.clone()))
     });
     let (book_lines, expense_claims) = treasury::query::of_member(state, member_id, may_read);
@@ -70,7 +75,7 @@ pub fn personal_data(
         time_ms: meta.time_ms,
         member_id: member_id.clone(),
         contract_versions: versions.collect(),
-        journal: journal(state, member_id),
+        journal: journal(rows, member_id),
         access_log: doors::access_log::all(state)
             .filter(|one| is_theirs(one) && is_shown(one))
             .collect(),
@@ -84,7 +89,12 @@ pub fn personal_data(
 }
 
 /// The records that name the member or belong to them, and that both they and the reader may see.
-fn records(state: &dyn StateRead, reader: &Reader, member_id: &MemberId) -> Vec<BusBody> {
+fn records(
+    state: &dyn StateRead,
+    rows: &OwnRows<'_>,
+    reader: &Reader,
+    member_id: &MemberId,
+) -> Vec<BusBody> {
     let as_field = [
         &[u8::try_from(member_id.len()).unwrap_or_default()],
         member_id.as_bytes(),
@@ -104,11 +114,12 @@ fn records(state: &dyn StateRead, reader: &Reader, member_id: &MemberId) -> Vec<
     let mut all: Vec<&Source> = sources().collect();
     all.sort_by_key(|source| source.number);
     let found = all.into_iter().flat_map(|source| {
-        let text = match source.data_copy {
-            DataCopy::IfNamed => member_id.as_str(),
-            DataCopy::IfNamedOrOwned => "",
+        let candidates = match source.data_copy {
+            DataCopy::Indexed(_) => rows.of(source.table),
+            DataCopy::IfNamed => Box::new(tables::mentioning(state, source.table, member_id)),
+            DataCopy::IfNamedOrOwned => Box::new(tables::walk(state, source.table)),
         };
-        tables::mentioning(state, source.table, text).filter_map(move |(key, value)| {
+        candidates.filter_map(move |(key, value)| {
             (source.record)(state, &key, &value).filter(|record| is_about(source, &value, record))
         })
     });
@@ -122,18 +133,10 @@ fn records(state: &dyn StateRead, reader: &Reader, member_id: &MemberId) -> Vec<
 }
 
 /// The entries that post to one of the member's accounts.
-fn journal(state: &dyn StateRead, member_id: &MemberId) -> Vec<JournalEntry> {
-    let accounts = [
-        "liability:tab",
-        "liability:dues",
-        "asset:dues",
-        "liability:share",
-    ]
-    .map(|kind| format!("{kind}:{member_id}"));
-    let is_theirs = |account: &String| accounts.contains(account);
-    let all = tables::mentioning(state, books::keys::JOURNAL, member_id);
+fn journal(rows: &OwnRows<'_>, member_id: &MemberId) -> Vec<JournalEntry> {
+    let all = rows.of(books::keys::JOURNAL);
     all.map(|(key, value)| tables::decode(&key, &value))
-        .filter(|entry: &JournalEntry| entry.postings.iter().any(|one| is_theirs(&one.account)))
+        .filter(|entry| account_holders(entry).contains(member_id))
         .collect()
 }
 

@@ -40,7 +40,7 @@ pub(crate) static FEATURE: Feature = Feature {
     records: &[records::PRODUCTS, records::SLOTS],
     check,
     found,
-    check_invariants: stock::check_invariants,
+    check_invariants: Some(stock::check_invariants),
     audit: stock::audit,
     provable: &[Provable {
         table: keys::PRODUCTS,

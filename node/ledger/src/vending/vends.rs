@@ -61,7 +61,7 @@ pub(crate) static FEATURE: Feature = Feature {
     actions: actions![VendQuote, VendCancel, VendResolve, ClaimRedeem],
     records: &[records::VENDS],
     deadlines: &[&deadline::QUEUE],
-    check_invariants: audit::check_invariants,
+    check_invariants: Some(audit::check_invariants),
     audit: audit::full,
     provable: &[Provable {
         table: vend_records::VENDS,

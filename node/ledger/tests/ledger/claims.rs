@@ -62,6 +62,17 @@ fn a_claim_code_redeems_a_guests_credit_once() {
 }
 
 #[test]
+fn who_redeems_a_claim_finds_the_sale_and_its_earlier_payment_in_their_data() {
+    let mut federation = Federation::new();
+    let vend = overpaid(&mut federation, MACHINE);
+    redeem(&mut federation, ALICE, &vend, 1, "alice").unwrap();
+    let records = federation.indexed_data("alice").0.records;
+    for topic in ["vend.m1", "payment"] {
+        assert!(records.iter().any(|it| it.topic == topic), "{topic}");
+    }
+}
+
+#[test]
 fn a_proof_is_for_one_member_one_vend_and_one_federation() {
     let mut federation = Federation::new();
     let vend = overpaid(&mut federation, MACHINE);

@@ -42,6 +42,7 @@ mod nodes;
 mod nodes_leave;
 mod nodes_renew;
 mod nodes_votes;
+mod owners;
 mod page_reads;
 mod partners;
 mod payments;

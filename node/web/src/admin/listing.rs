@@ -1,6 +1,6 @@
 //! A table with filters, search, sorting, paging and export, all driven by the query string.
 
-use std::{cell::RefCell, collections::BTreeMap};
+use std::{cell::RefCell, collections::BTreeMap, ops::Range};
 
 use axum::response::Response;
 use dctrl_ui::{
@@ -105,7 +105,37 @@ impl<'a> Listing<'a> {
         }
     }
 
-    /// The same for a list that grows with the club: only the rows that are shown are made.
+    /// Whether the query asks for one page of all rows in their usual order.
+    pub(crate) fn is_plain(admin: &Admin) -> bool {
+        let is_asked = |name| !admin.params.text(name).is_empty();
+        !["find", "sort", "format"].into_iter().any(is_asked)
+    }
+
+    /// The positions of the rows that such a query shows, given their total.
+    pub(crate) fn shown(admin: &Admin) -> impl Fn(usize) -> Range<usize> + Send + use<> {
+        let asked: usize = admin.params.text("page").parse().unwrap_or(1);
+        move |total| {
+            let page = asked.clamp(1, total.div_ceil(PAGE_ROWS).max(1));
+            (page - 1) * PAGE_ROWS..page * PAGE_ROWS
+        }
+    }
+
+    /// A table of only those rows.
+    pub(crate) fn plain(
+        admin: &'a Admin,
+        table: Table,
+        total: usize,
+        order: (usize, bool),
+    ) -> Self {
+        Self {
+            admin,
+            table,
+            total,
+            order,
+        }
+    }
+
+    /// Like [`Self::new`], for a list that grows with the club: only the rows that are shown are made.
     /// `has_word` gets each word of a search in lower case and without accents.
     pub(crate) fn long<'k, T, const N: usize>(
         admin: &'a Admin,

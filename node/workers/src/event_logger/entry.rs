@@ -65,8 +65,8 @@ impl Entry {
             height: body.height,
             sub_index: body.sub_index,
             event,
-            body: hex::encode(bytes),
-            prev_hash: hex::encode(prev_hash),
+            body: in_hex(bytes),
+            prev_hash: in_hex(&prev_hash),
         })
     }
 
@@ -99,11 +99,12 @@ impl Entry {
 
     /// The line, without its end, and its hash.
     pub(super) fn line(&self) -> Result<(Vec<u8>, [u8; 32]), serde_json::Error> {
-        let mut line = serde_json::to_vec(self)?;
+        let mut line = Vec::with_capacity(self.event.get().len() + self.body.len() + 400);
+        serde_json::to_writer(&mut line, self)?;
         let hash = hash(&line);
         line.pop();
         line.extend_from_slice(HASH_FIELD);
-        line.extend_from_slice(hex::encode(hash).as_bytes());
+        line.extend_from_slice(in_hex(&hash).as_bytes());
         line.extend_from_slice(LINE_END);
         Ok((line, hash))
     }
@@ -152,6 +153,13 @@ pub enum EntryError {
     /// The body is not what the other fields say.
     #[error("its body is not what its fields say")]
     Body,
+}
+
+/// Several times as fast as `hex::encode`, which pushes one character after the other.
+fn in_hex(bytes: &[u8]) -> String {
+    let mut digits = vec![0; 2 * bytes.len()];
+    hex::encode_to_slice(bytes, &mut digits).expect("each byte has two digits");
+    String::from_utf8(digits).expect("digits are text")
 }
 
 fn hash(written: &[u8]) -> [u8; 32] {

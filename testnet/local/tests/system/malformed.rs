@@ -211,6 +211,7 @@ fn unknown(operator: &Identity, cluster: &[u8; 32], expires_at_ms: u64) -> Signe
 
 async fn submit(federation: &Federation, action: SignedAction) -> Result<(), tonic::Status> {
     let request = SubmitRequest {
+        following: Vec::new(),
         prove: false,
         action: Some(action),
         wait_for: Wait::Ordered.into(),

@@ -351,6 +351,7 @@ fn gateway(
         expire: Arc::new(|_| {}),
         seen: Arc::default(),
         presence: Arc::default(),
+        indexes: Arc::default(),
         details: None,
         text_keys: None,
         progress,

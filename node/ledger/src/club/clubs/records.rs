@@ -4,7 +4,7 @@ use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Club, Membership};
 
 use crate::core::audience::{Audience, Whose};
-use crate::core::records::{RecordEvent, Source};
+use crate::core::records::{DataCopy, RecordEvent, Source};
 use crate::core::tables;
 use crate::identity::club_records;
 use crate::identity::sites::rights;
@@ -32,6 +32,7 @@ pub(super) const MEMBERSHIPS: Source = Source {
     }),
     table: club_records::MEMBERSHIPS,
     record: |_, key, value| Some(membership(tables::decode(key, value))),
+    data_copy: DataCopy::IfNamed,
     ..Source::DEFAULT
 };
 

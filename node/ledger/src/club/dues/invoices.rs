@@ -36,7 +36,10 @@ pub(super) const INVOICE_RECORDS: Source = Source {
     }),
     table: keys::INVOICES,
     record: |_, key, value| Some(record(tables::decode(key, value))),
-    data_copy: DataCopy::IfNamed,
+    data_copy: DataCopy::Indexed(|event| match event {
+        Event::Dues(it) => Some(text(keys::INVOICES, &it.id)),
+        _ => None,
+    }),
     ..Source::DEFAULT
 };
 

@@ -8,20 +8,25 @@ use std::collections::{BTreeMap, BTreeSet};
 use dctrl_proto::account::books;
 use dctrl_proto::currency::decimals;
 use dctrl_proto::v1::{Report, ReportRow, SiteEntry, SitePosting};
+use serde::{Deserialize, Serialize};
 
 use super::invoices::Invoice;
-use super::money::{AGES, age, dues_of, in_groups};
+use super::money::{AGES, age, dues_of, in_groups, kind_of};
 use super::{Period, Table};
 use crate::core::tables;
 use crate::money::books::DUES_KEPT;
+
+/// Parts of the names of all accounts, and of those whose entries can move an invoice.
+const ANY: &str = "";
+const OF_DUES: &str = ":dues";
 
 /// By currency.
 pub(super) type Reports = BTreeMap<String, Report>;
 
 /// State that a report carries from earlier entries to later ones.
-#[derive(Clone, Default)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 pub(super) struct Carried {
-    currencies: BTreeSet<String>,
+    pub(super) currencies: BTreeSet<String>,
     /// By invoice: the sats that are billed and paid, unless both are the whole invoice.
     unsettled: BTreeMap<String, (i64, i64)>,
 }
@@ -104,9 +109,11 @@ fn movements_of(period: &Period<'_>, entry: &SiteEntry, mut visit: impl FnMut(Mo
 type OfEntry<'f, const N: usize> = &'f dyn Fn(&mut Table<N>, &SiteEntry);
 type OfMovement<'f, const N: usize> = &'f dyn Fn(&mut Table<N>, &Movement<'_>);
 
-/// A table for the club's currency and for each one that has entries, from one pass over the books.
+/// A table for the club's currency and for each one that has entries, from one pass over the books. Only
+/// entries with `accounts` in the name of an account have to be looked at.
 fn by_currency<const N: usize>(
     period: &Period<'_>,
+    accounts: &'static str,
     of_entry: OfEntry<'_, N>,
     of_movement: Option<OfMovement<'_, N>>,
 ) -> impl Iterator<Item = (String, Table<N>)> + use<N> {
@@ -118,10 +125,13 @@ fn by_currency<const N: usize>(
     known.extend(club.map(|club| club.currency.clone()));
     let mut tables =
         BTreeMap::from_iter(known.into_iter().map(|currency| (currency, Table::new())));
-    for entry in period.site_entries() {
-        let table = tables
-            .entry(entry.currency.clone())
-            .or_insert_with(Table::new);
+    for entry in period.site_entries(accounts) {
+        let table = match tables.get_mut(&entry.currency) {
+            Some(table) => table,
+            None => tables
+                .entry(entry.currency.clone())
+                .or_insert_with(Table::new),
+        };
         of_entry(table, &entry);
         if let Some(of_movement) = of_movement {
             movements_of(period, &entry, |it| of_movement(table, &it));
@@ -205,6 +215,7 @@ pub(super) fn income(period: &Period<'_>) -> Reports {
     };
     let tables = by_currency(
         period,
+        ANY,
         &|table, entry| {
             let (sales, shares) = (-entry.debit(books::SALES), entry.debit(books::SHARED));
             add(table, period.time_of(entry), [0, 0, 0, sales, shares]);
@@ -239,6 +250,7 @@ pub(super) fn balances(period: &Period<'_>) -> Reports {
     };
     let tables = by_currency(
         period,
+        ANY,
         &|table, entry| {
             if !entry.member_id.is_empty() {
                 add(
@@ -263,7 +275,7 @@ pub(super) fn aging(period: &Period<'_>) -> Reports {
     let open = |table: &mut Table<5>, it: &Movement<'_>| {
         table.row(&[&it.invoice.debtor.member_id])[age(period, it.invoice)] += it.billed - it.paid;
     };
-    reports(by_currency(period, &|_, _| {}, Some(&open)), AGES)
+    reports(by_currency(period, OF_DUES, &|_, _| {}, Some(&open)), AGES)
 }
 
 pub(super) fn groups(period: &Period<'_>) -> Reports {
@@ -281,7 +293,7 @@ pub(super) fn groups(period: &Period<'_>) -> Reports {
         }
     };
     reports(
-        by_currency(period, &|_, _| {}, Some(&count)),
+        by_currency(period, OF_DUES, &|_, _| {}, Some(&count)),
         ["dues_billed", "dues_paid", "dues_open"],
     )
 }
@@ -294,7 +306,10 @@ pub(super) fn settlement(period: &Period<'_>) -> Reports {
             }
         }
     };
-    reports(by_currency(period, &shares, None), ["owed_by_sites"])
+    reports(
+        by_currency(period, books::SHARES, &shares, None),
+        ["owed_by_sites"],
+    )
 }
 
 /// The accounts of the sites' own books.
@@ -302,15 +317,14 @@ pub(super) fn books(period: &Period<'_>) -> Reports {
     let post = |table: &mut Table<3>, entry: &SiteEntry| {
         let within = i64::from(period.span_ms.contains(&period.time_of(entry)));
         for SitePosting { account, amount } in &entry.postings {
-            let kind: Vec<&str> = account.split(':').take(2).collect();
             table.add(
-                &[&kind.join(":")],
+                &[kind_of(account)],
                 [amount - amount * within, amount * within, *amount],
             );
         }
     };
     reports(
-        by_currency(period, &post, None),
+        by_currency(period, ANY, &post, None),
         ["opening", "change", "closing"],
     )
 }

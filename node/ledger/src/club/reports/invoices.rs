@@ -4,7 +4,6 @@
 //! invoices are read together with the first one that is asked for.
 
 use std::cell::{Cell, RefCell};
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use dctrl_proto::calendar::Day;
@@ -35,9 +34,15 @@ pub(super) struct Debtor {
     pub(super) currency: String,
 }
 
+#[allow(
+    clippy::disallowed_types,
+    reason = "it is asked by key, and never gone through"
+)]
+type Known = std::collections::HashMap<Box<str>, Invoice>;
+
 pub(super) struct Invoices {
     ahead: Cell<usize>,
-    known: RefCell<BTreeMap<Box<str>, Invoice>>,
+    known: RefCell<Known>,
 }
 
 impl Invoices {

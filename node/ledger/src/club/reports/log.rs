@@ -22,10 +22,10 @@ use crate::core::tables;
 use crate::identity::machine_records;
 use crate::vending::catalogue;
 
-pub(super) use outline::{outline, prepare_outline};
+pub(super) use outline::{Outline, outline, prepare_outline};
 pub(super) use summary::{Places, Summary};
 
-const LOG: &[u8] = b"report-log/";
+pub(crate) const LOG: &[u8] = b"report-log/";
 /// The number of the last row.
 const LAST: &[u8] = b"report-last";
 /// The last day since the Unix epoch that has a row.
@@ -55,14 +55,6 @@ fn erase(scope: &mut Scope<'_>, key: &[u8], value: &[u8], erased_at: ErasedAt) {
         *one = personal::erased(one.clone());
         scope.put(key.to_vec(), &row);
     }
-}
-
-/// The rows that have this text anywhere in them.
-pub(crate) fn mentioning<'s>(
-    state: &'s dyn StateRead,
-    text: &'s str,
-) -> impl Iterator<Item = BusBody> {
-    tables::mentioning(state, LOG, text).map(|(key, value)| tables::decode(&key, &value))
 }
 
 pub(super) fn has_begun(state: &dyn StateRead) -> bool {

@@ -67,6 +67,12 @@ fn months<const N: usize>(period: &Period<'_>) -> Table<N> {
     )
 }
 
+/// The first two parts of an account's name, such as `liability:tab`.
+pub(super) fn kind_of(account: &str) -> &str {
+    let end = account.match_indices(':').nth(1);
+    end.map_or(account, |(at, _)| &account[..at])
+}
+
 pub(super) fn accounts(period: &Period<'_>) -> Report {
     let mut table = Table::new();
     for entry in period.whole_journal() {
@@ -75,8 +81,7 @@ pub(super) fn accounts(period: &Period<'_>) -> Report {
             amount_sats,
         } in entry.postings
         {
-            let kind: Vec<&str> = account.split(':').take(2).collect();
-            let row = table.row(&[&kind.join(":")]);
+            let row = table.row(&[kind_of(&account)]);
             row[usize::from(period.span_ms.contains(&entry.time_ms))] += amount_sats.0;
             row[2] += amount_sats.0;
         }

@@ -1,4 +1,4 @@
-//! The history before a report's first month, added up once and kept in the node's memory.
+//! The history before a report's first month, added up once and kept by the node.
 //!
 //! A report reads its [`Opening`] and the rows that came after it, so it takes no longer in an old
 //! federation than in a young one. What cannot be added up, such as the entries of an invoice that
@@ -11,9 +11,10 @@ use dctrl_proto::account::books::DUES_OWED;
 use dctrl_proto::calendar::{Day, Zone};
 use dctrl_proto::v1::{JournalEntry, MemberId, Posting, SignedSats, SiteEntry, SiteId};
 use prost::Message;
+use serde::{Deserialize, Serialize};
 
 use super::currencies::Carried;
-use super::log::{self, Summary};
+use super::log::Summary;
 use super::money::dues_of;
 use crate::StateRead;
 use crate::core::tables;
@@ -23,7 +24,7 @@ use crate::money::{accounts, books};
 const MARGIN_DAYS: i64 = 2;
 
 /// Everything that happened before a time.
-#[derive(Clone, Default)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 pub(super) struct Opening {
     until_ms: u64,
     pub(super) log: Summary,
@@ -33,7 +34,7 @@ pub(super) struct Opening {
 }
 
 /// The federation's journal.
-#[derive(Clone, Default)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 struct Journal {
     /// The number of the last entry that is taken in.
     last: u64,
@@ -43,7 +44,7 @@ struct Journal {
 }
 
 /// The sites' own books.
-#[derive(Clone, Default)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 struct SiteBooks {
     /// By site: the number of the last entry that is taken in.
     last: BTreeMap<SiteId, u64>,
@@ -57,44 +58,50 @@ struct SiteBooks {
 type Alike = (SiteId, String, MemberId, Option<SiteId>);
 
 /// The openings that a node keeps.
-#[derive(Default)]
-struct Kept {
-    /// For reports that begin with last year or later. [`prepare_reports`] builds it.
-    base: Arc<Opening>,
+#[derive(Default, Serialize, Deserialize)]
+pub(super) struct Kept {
+    /// One for each of the [`usual_months`].
+    usual: [Arc<Opening>; 3],
     /// The one that was used last.
+    #[serde(skip)]
     recent: Arc<Opening>,
+}
+
+impl Kept {
+    /// The latest one that does not go beyond a time.
+    fn nearest(&self, until_ms: u64) -> Arc<Opening> {
+        let all = self.usual.iter().chain([&self.recent]);
+        let earlier = all.filter(|one| one.until_ms <= until_ms);
+        let nearest = earlier.max_by_key(|one| one.until_ms);
+        nearest.cloned().unwrap_or_default()
+    }
+
+    /// Takes one of the usual openings a month further. Returns false if all are up to date.
+    pub(super) fn prepare(&mut self, state: &dyn StateRead) -> bool {
+        let mut ends = usual_months(state).map(before_ms).into_iter().enumerate();
+        let Some((at, end_ms)) = ends.find(|(at, end_ms)| self.usual[*at].until_ms < *end_ms)
+        else {
+            return false;
+        };
+        let nearest = self.nearest(end_ms);
+        let from_ms = nearest.until_ms.max(tables::genesis(state).created_at_ms);
+        let until_ms = before_ms(Zone::default().day(from_ms).plus(MARGIN_DAYS).first(1));
+        self.usual[at] = nearest.extended(state, until_ms.min(end_ms));
+        true
+    }
 }
 
 fn before_ms(month: Day) -> u64 {
     Zone::default().at_ms(month.plus(-MARGIN_DAYS), 0)
 }
 
-/// The end of the base opening.
-fn base_ms(state: &dyn StateRead) -> u64 {
+/// The months with which most reports begin: last year's January, the first of the last twelve, and
+/// this one. They are reckoned as in [`Opening::of`], by a day that has begun everywhere.
+pub(super) fn usual_months(state: &dyn StateRead) -> [Day; 3] {
     let today = Zone::default().day(tables::meta(state).time_ms);
-    let january = (0..12)
-        .map(|back| today.first(-back))
-        .find(|one| one.month().ends_with("-01"));
-    before_ms(january.unwrap_or(today).first(-12))
-}
-
-/// Runs one step of caching the totals from before last year. Returns whether more steps remain.
-pub fn prepare_reports(state: &dyn StateRead) -> bool {
-    let Some((cache, _)) = state.cache() else {
-        return false;
-    };
-    if log::prepare_outline(state) {
-        return true;
-    }
-    cache.with(|kept: &mut Kept| {
-        let (from_ms, end_ms) = (
-            kept.base.until_ms.max(tables::genesis(state).created_at_ms),
-            base_ms(state),
-        );
-        let until_ms = before_ms(Zone::default().day(from_ms).plus(MARGIN_DAYS).first(1));
-        kept.base = kept.base.extended(state, until_ms.min(end_ms));
-        kept.base.until_ms < end_ms
-    })
+    let today = today.plus(-MARGIN_DAYS);
+    let january = today.first(1 - today.0.month());
+    [january.first(-12), today.first(-11), today.first(0)]
 }
 
 impl Opening {
@@ -105,17 +112,16 @@ impl Opening {
             return Arc::<Self>::default().extended(state, until_ms);
         };
         cache.with(|kept: &mut Kept| {
-            kept.base = kept.base.extended(state, until_ms.min(base_ms(state)));
-            let earlier = [&kept.base, &kept.recent]
-                .into_iter()
-                .filter(|one| one.until_ms <= until_ms);
-            let nearest = earlier
-                .max_by_key(|one| one.until_ms)
-                .cloned()
-                .unwrap_or_default();
-            kept.recent = nearest.extended(state, until_ms);
+            kept.recent = kept.nearest(until_ms).extended(state, until_ms);
             Arc::clone(&kept.recent)
         })
+    }
+
+    /// This one, or a later one that the node has ready for a month that has begun.
+    pub(super) fn or_later(self: &Arc<Self>, state: &dyn StateRead, month: Day) -> Arc<Self> {
+        let nearest = |kept: &mut Kept| kept.nearest(before_ms(month));
+        let ready = state.cache().map(|(cache, _)| cache.with(nearest));
+        (ready.filter(|it| it.until_ms > self.until_ms)).unwrap_or_else(|| Arc::clone(self))
     }
 
     /// This one, taken further if it ends before `until_ms`.
@@ -138,7 +144,7 @@ impl Opening {
         for site_id in accounts::journal::sites(state) {
             for entry in self
                 .sites
-                .later(state, &site_id)
+                .later(state, &site_id, |_| true)
                 .take_while(|one| one.time_ms < until_ms)
             {
                 let place = next
@@ -192,10 +198,12 @@ impl Opening {
         open.chain(self.journal.later(state))
     }
 
-    /// The entries of all sites' books in no order, with sums in the place of most earlier ones.
+    /// The entries of all sites' books in no order, with sums in the place of most earlier ones. Later ones
+    /// are decoded only if their encoding `is_wanted`.
     pub(super) fn site_entries<'a>(
         &'a self,
         state: &'a dyn StateRead,
+        is_wanted: impl Fn(&[u8]) -> bool + Clone,
     ) -> impl Iterator<Item = SiteEntry> {
         let SiteBooks { sums, open, .. } = &self.sites;
         let open = open.iter().flat_map(move |(((site_id, ..), _), numbers)| {
@@ -204,7 +212,7 @@ impl Opening {
                 .map(move |number| accounts::journal::entry(state, site_id, *number))
         });
         let later = accounts::journal::sites(state)
-            .flat_map(move |site_id| self.sites.later(state, &site_id));
+            .flat_map(move |site_id| self.sites.later(state, &site_id, is_wanted.clone()));
         sums.values()
             .map(|sum| decode(sum))
             .chain(open)
@@ -265,15 +273,17 @@ impl Journal {
 }
 
 impl SiteBooks {
-    fn later<'s>(
+    fn later<'s, F: Fn(&[u8]) -> bool>(
         &self,
         state: &'s dyn StateRead,
         site_id: &SiteId,
-    ) -> impl Iterator<Item = SiteEntry> + use<'s> {
+        is_wanted: F,
+    ) -> impl Iterator<Item = SiteEntry> + use<'s, F> {
         accounts::journal::entries_after(
             state,
             site_id,
             self.last.get(site_id).copied().unwrap_or(0),
+            is_wanted,
         )
     }
 

@@ -8,8 +8,9 @@ use dctrl_proto::calendar::{Day, Zone};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     BusBody, Club, GetReportRequest, JournalEntry, MachineChanged, MachineId, MemberId, Membership,
-    Refusal, SiteEntry,
+    Refusal, ReportKind, SiteEntry,
 };
+use prost::Message;
 
 use super::currencies::Carried;
 use super::invoices::{Invoice, Invoices};
@@ -48,6 +49,13 @@ pub(super) struct Period<'s> {
     opening: Arc<Opening>,
     places: Places,
     invoices: Invoices,
+}
+
+/// The one field of a [`SiteEntry`] that every report needs, because each currency gets columns.
+#[derive(Message)]
+struct InCurrency {
+    #[prost(string, tag = "5")]
+    currency: String,
 }
 
 fn month(field: &str, typed: &str, otherwise: Day) -> Result<Day, Refusal> {
@@ -102,7 +110,14 @@ fn booked_ms(state: &dyn StateRead, height: u64) -> u64 {
 /// A month that has begun and is not after the report's first one, in whatever zone that is.
 fn earliest_month(request: &GetReportRequest, known_ms: u64) -> Day {
     let today = Zone::default().day(known_ms.saturating_sub(2 * DAY_MS));
-    span(request, today).map_or(today.first(-11), |(from, _)| from.min(today.first(0)))
+    // These show how things stand at the end, wherever they begin.
+    let is_of_end = match request.kind() {
+        ReportKind::Balances => !super::is_whole(request),
+        kind => kind == ReportKind::Aging,
+    };
+    span(request, today).map_or(today.first(-11), |(from, to)| {
+        today.first(0).min(if is_of_end { to } else { from })
+    })
 }
 
 impl<'s> Period<'s> {
@@ -193,8 +208,13 @@ impl<'s> Period<'s> {
     /// The memberships as they were at the last month's end.
     pub(super) fn memberships(&self) -> &BTreeMap<MemberId, Membership> {
         self.memberships.get_or_init(|| {
-            let mut all = BTreeMap::new();
-            for one in self.log().filter_map(membership) {
+            let (mut all, height) = (BTreeMap::new(), self.request.height);
+            // Only each member's last row matters, so the latest opening will do.
+            let latest = self.opening.or_later(self.state, self.last.first(0));
+            let rows = latest.log.rows(self.state);
+            let rows =
+                rows.take_while(|row| row.height <= height && row.time_ms < self.span_ms.end);
+            for one in rows.filter_map(membership) {
                 all.insert(one.member_id.clone(), one);
             }
             all
@@ -225,10 +245,18 @@ impl<'s> Period<'s> {
     }
 
     /// The entries of the sites' own books that concern the site and group, up to the last month's end.
-    /// Before the first month, sums stand for most of them.
-    pub(super) fn site_entries(&self) -> impl Iterator<Item = SiteEntry> {
+    /// Before the first month, sums stand for most of them. Those in the club's own currency may be left
+    /// out unless they have `text` in the name of an account.
+    pub(super) fn site_entries(&self, text: &'static str) -> impl Iterator<Item = SiteEntry> {
+        let (finder, club) = (memchr::memmem::Finder::new(text), self.club.as_ref());
+        let is_wanted = move |encoded: &[u8]| {
+            finder.find(encoded).is_some()
+                || club.is_none_or(|club| {
+                    InCurrency::decode(encoded).is_ok_and(|it| it.currency != club.currency)
+                })
+        };
         self.opening
-            .site_entries(self.state)
+            .site_entries(self.state, is_wanted)
             .filter(|entry| self.has_entry(entry))
     }
 

@@ -137,7 +137,7 @@ impl Action for BooksMovePayment {
                 by_id,
                 true,
             );
-            let reversal = journal::entries_after(scope, site_id, last).find(is_payment);
+            let reversal = journal::entries_after(scope, site_id, last, |_| true).find(is_payment);
             for number in reversal.iter().chain([&entry]).map(|it| it.number) {
                 scope.put(moved(site_id, number), &true);
             }

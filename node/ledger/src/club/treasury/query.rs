@@ -45,23 +45,31 @@ pub fn donations(
     )
 }
 
-/// A member's lines and claims at the clubs that one `may_read`. It reads whole tables.
+/// The clubs whose books have lines.
+fn clubs_with_lines(state: &dyn StateRead) -> impl Iterator<Item = SiteId> {
+    let after =
+        |last: Option<Vec<u8>>| Some(site_in(&state.scan(LINES, last.as_deref(), 1).pop()?.0));
+    let end = |site_id: &SiteId| [key(LINES, site_id, ""), vec![u8::MAX]].concat();
+    std::iter::successors(after(None), move |site_id| after(Some(end(site_id))))
+}
+
+/// A member's lines and claims at the clubs that one `may_read`.
 pub(crate) fn of_member(
     state: &dyn StateRead,
     id: &MemberId,
     may_read: impl Fn(SiteId) -> bool,
 ) -> (Vec<BookLine>, Vec<ExpenseClaim>) {
-    let lines = tables::walk(state, LINES).filter_map(|(key, value)| {
-        let mut it: BookLine = tables::decode(&key, &value);
+    let clubs = clubs_with_lines(state).filter(|site_id| may_read(site_id.clone()));
+    let lines = clubs.flat_map(|site_id| lines::GROUPS.rows(state, &format!("{site_id}/{id}")));
+    let lines = lines.map(|mut it: BookLine| {
         it.parts.retain(|part| part.member_id == id);
         it.booking
             .iter_mut()
             .for_each(|it| it.parts.retain(|part| part.member_id == id));
         it.attachment = None;
-        let is_theirs = it.member_ids().next().is_some();
-        (is_theirs && may_read(site_in(&key))).then_some(it)
+        it
     });
-    let claims = tables::walk(state, CLAIMS).filter_map(|(key, value)| {
+    let claims = tables::mentioning(state, CLAIMS, id).filter_map(|(key, value)| {
         let mut it: ExpenseClaim = tables::decode(&key, &value);
         it.attachment = None;
         (it.member_id == id && may_read(site_in(&key))).then_some(it)

@@ -4,7 +4,7 @@ use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Member, MemberChanged};
 
 use crate::core::audience::{Audience, Whose};
-use crate::core::records::{RecordEvent, Source};
+use crate::core::records::{DataCopy, RecordEvent, Source};
 use crate::core::search::{Document, Searchable};
 use crate::core::tables;
 use crate::identity::members::keys;
@@ -18,6 +18,7 @@ pub(crate) const MEMBERS: Source = Source {
     }),
     table: keys::MEMBERS,
     record: |_, key, value| Some(member(tables::decode(key, value))),
+    data_copy: DataCopy::IfNamed,
     search: Some(Searchable {
         kind: "member",
         position: 20,

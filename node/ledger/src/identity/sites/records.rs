@@ -4,7 +4,7 @@ use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Site, SiteChanged, SiteMember, SiteMemberChanged};
 
 use crate::core::audience::{Audience, Whose};
-use crate::core::records::{RecordEvent, Source};
+use crate::core::records::{DataCopy, RecordEvent, Source};
 use crate::core::tables;
 use crate::identity::sites::{self, keys, rights};
 
@@ -38,6 +38,7 @@ pub(super) const ROLES: Source = Source {
     }),
     table: keys::ROLES,
     record: |_, key, value| Some(roles(tables::decode(key, value))),
+    data_copy: DataCopy::IfNamed,
     ..Source::DEFAULT
 };
 

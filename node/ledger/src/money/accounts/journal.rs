@@ -49,13 +49,17 @@ pub(crate) fn first_open_day(state: &dyn StateRead, site_id: &SiteId) -> String 
     format!("{:04}-01-01", closed_year(state, site_id) + 1)
 }
 
-/// A site's entries after the one with this number.
-pub(crate) fn entries_after<'s>(
+/// A site's entries after the one with this number, as far as their encoding `is_wanted`.
+pub(crate) fn entries_after<'s, F: Fn(&[u8]) -> bool>(
     state: &'s dyn StateRead,
     site_id: &SiteId,
     number: u64,
-) -> impl Iterator<Item = SiteEntry> + use<'s> {
-    tables::rows_after(state, keys::entries(site_id), keys::entry(site_id, number))
+    is_wanted: F,
+) -> impl Iterator<Item = SiteEntry> + use<'s, F> {
+    let after = Some(keys::entry(site_id, number));
+    tables::walk_after(state, keys::entries(site_id), after)
+        .filter(move |(_, value)| is_wanted(value))
+        .map(|(key, value)| tables::decode(&key, &value))
 }
 
 /// An entry about a member's account, still without postings.

@@ -27,6 +27,7 @@ pub(super) const ACCOUNTS: Source = Source {
     audience: Audience::Member(whose),
     table: keys::ACCOUNTS,
     record: |_, key, value| Some(account(tables::decode(key, value))),
+    data_copy: DataCopy::IfNamed,
     ..Source::DEFAULT
 };
 
@@ -36,7 +37,10 @@ pub(super) const ENTRIES: Source = Source {
     audience: Audience::Member(whose),
     table: keys::ENTRIES,
     record: |_, key, value| Some(entry(tables::decode(key, value))),
-    data_copy: DataCopy::IfNamed,
+    data_copy: DataCopy::Indexed(|event| match event {
+        Event::SiteEntry(it) => Some(keys::entry(&it.site_id, it.number)),
+        _ => None,
+    }),
     ..Source::DEFAULT
 };
 

@@ -5,7 +5,7 @@ use dctrl_proto::v1::{ChainTip, Payment, PaymentChanged, PaymentState, TipAgreed
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Whose};
-use crate::core::records::{RecordEvent, Source};
+use crate::core::records::{DataCopy, RecordEvent, Source};
 use crate::core::tables;
 use crate::money::payments::keys;
 use crate::money::vend_records;
@@ -31,6 +31,10 @@ pub(crate) const PAYMENTS: Source = Source {
         let seen: Payment = tables::decode(key, value);
         (seen.state() != PaymentState::Reported).then(|| payment(seen))
     },
+    data_copy: DataCopy::Indexed(|event| match event {
+        Event::Payment(it) => Some(keys::payment(it.payment.as_ref()?.outpoint.as_ref()?)),
+        _ => None,
+    }),
     ..Source::DEFAULT
 };
 

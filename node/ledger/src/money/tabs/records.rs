@@ -24,6 +24,7 @@ pub(crate) const TABS: Source = Source {
         let member: Member = tables::decode(key, value);
         Some(tab(tabs::view(state, &member.id)))
     },
+    data_copy: DataCopy::IfNamed,
     ..Source::DEFAULT
 };
 
@@ -36,7 +37,10 @@ pub(crate) const TOP_UPS: Source = Source {
     }),
     table: keys::TOP_UPS,
     record: |_, key, value| Some(top_up(tables::decode(key, value))),
-    data_copy: DataCopy::IfNamed,
+    data_copy: DataCopy::Indexed(|event| match event {
+        Event::TopUp(it) => Some(keys::top_up(it.top_up.as_ref()?.address_index)),
+        _ => None,
+    }),
     ..Source::DEFAULT
 };
 

@@ -9,7 +9,7 @@ use dctrl_proto::v1::{
 use super::keys;
 use crate::StateRead;
 use crate::core::audience::{Audience, Whose};
-use crate::core::records::{RecordEvent, Source};
+use crate::core::records::{DataCopy, RecordEvent, Source};
 use crate::core::tables;
 use crate::identity::machine_records;
 
@@ -28,6 +28,7 @@ pub(super) const INVOICES: Source = Source {
     audience: Audience::Member(whose),
     table: keys::INVOICES,
     record: |_, key, value| Some(invoice(tables::decode(key, value), false)),
+    data_copy: DataCopy::IfNamed,
     ..Source::DEFAULT
 };
 

@@ -23,7 +23,10 @@ pub(crate) const VENDS: Source = Source {
         position: u8::MAX,
         document,
     }),
-    data_copy: DataCopy::IfNamed,
+    data_copy: DataCopy::Indexed(|event| match event {
+        Event::Vend(it) => Some(vend_records::key(&it.vend.as_ref()?.id)),
+        _ => None,
+    }),
 };
 
 pub(crate) fn vend(vend: Vend) -> RecordEvent {

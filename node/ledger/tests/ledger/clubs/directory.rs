@@ -170,3 +170,40 @@ fn a_member_without_a_role_at_the_site_gets_nobody_elses_entry() {
     );
     assert_eq!(entries(&club.state, "hall")["zoe"].fobs.len(), 1);
 }
+
+#[test]
+fn the_pages_of_a_years_lines_follow_each_change_and_read_only_their_days() {
+    let mut club = super::club_with(super::bank::in_euros(), json!({"plan_id": "month"}));
+    let line = |id: usize| json!({"id": format!("l{id:02}"), "account_id": "main", "amount": -100, "booked_on": format!("2027-01-{:02}", 1 + id * 7 % 12)});
+    for some in Vec::from_iter((0..60).map(line)).chunks(20) {
+        club.does(
+            OPERATOR,
+            "books.add",
+            json!({"site_id": "hall", "lines": some}),
+        );
+    }
+    let removed = json!({"site_id": "hall", "booked_on": "2027-01-08", "line_id": "l01"});
+    club.does(OPERATOR, "books.remove", removed);
+    let page = |state: &dyn StateRead, reader: &Reader, shown: std::ops::Range<usize>| {
+        query::newest_book_lines(state, reader, (&"hall".into(), 2027), |_| shown)
+    };
+    let mut most = 0;
+    replay(&club, |state, cached| {
+        let Ok((total, all)) = page(state, &Reader::Officer, 0..100) else {
+            return;
+        };
+        assert!(all.len() == total && all.is_sorted_by(|a, b| a.booked_on >= b.booked_on));
+        for first in (0..total).step_by(7) {
+            cached.rows.set(0);
+            let found = page(cached, &Reader::Officer, first..first + 7).unwrap();
+            assert_eq!(found, (total, all[first..total.min(first + 7)].to_vec()));
+            assert!(first == 0 || cached.rows.get() < 25, "{:?}", cached.rows);
+        }
+        most = most.max(total);
+    });
+    assert_eq!(
+        (most, page(&club.state, &Reader::Officer, 0..0).unwrap().0),
+        (60, 59)
+    );
+    assert!(page(&club.state, &Reader::Member("bob".into()), 0..1).is_err());
+}

@@ -209,7 +209,8 @@ fn a_members_own_copy_and_erasure_reach_their_former_club() {
         json!({"site_id": "yard", "plan_id": "month"}),
     );
     let (id, reader) = ("bob".into(), Reader::Member("bob".into()));
-    let copy = dctrl_ledger::personal::personal_data(&club.state, &reader, &id, true).unwrap();
+    let copy =
+        dctrl_ledger::personal::personal_data(&club.state, None, &reader, &id, true).unwrap();
     assert!(copy.changes.iter().any(|it| it.kind == "merged"));
     club.does(BOB, "person.erase", of_bob(json!({})));
     assert_eq!(query::person(&club.state, &"twin".into()).details, None);

@@ -161,7 +161,7 @@ fn a_report_reads_hardly_more_after_five_years_than_after_two() {
 fn a_report_reads_a_members_invoices_together() {
     let (club, cache) = (club_after(12), Cache::default());
     let cached = Cached::new(&club.state, &cache);
-    report(&cached, "aging", "", month(0), month(12));
+    report(&cached, "groups", "", month(0), month(12));
     assert!(
         (1..=3).contains(&cached.invoices.get()),
         "{:?}",
@@ -189,4 +189,57 @@ fn a_report_without_members_in_it_does_not_read_their_history() {
         cached.rows.get()
     });
     assert!(after < before + 10, "{before} rows, then {after}");
+}
+
+#[test]
+fn saved_sums_give_the_same_reports_after_a_restart_without_reading_the_years() {
+    let (mut club, cache) = (club_after(30), Cache::default());
+    let before = Cached::new(&club.state, &cache);
+    while query::prepare_reports(&before) {}
+    let saved = query::saved_sums(&before);
+    bill(&mut club, &month(31).plus(24).to_string());
+    club.transfer(777, false);
+
+    let [restored, forgotten] = [&saved[..], &[]].map(|saved| {
+        let cache = Cache::default();
+        let cached = Cached::new(&club.state, &cache);
+        query::restore_sums(&cached, saved);
+        let asked = KINDS.iter().filter(|kind| **kind != "settlement");
+        asked.fold(Vec::new(), |mut rows, kind| {
+            let [from, to] = [month(20), month(31)];
+            let made = report(&cached, kind, "hall", from, to);
+            assert_eq!(made, report(&club.state, kind, "hall", from, to), "{kind}");
+            rows.push(cached.rows.take());
+            rows
+        })
+    });
+    assert!(restored[0] < forgotten[0] / 3, "{restored:?} {forgotten:?}");
+}
+
+#[test]
+fn any_months_of_the_kept_income_are_those_that_are_read_afresh() {
+    let (club, cache) = (club_after(14), Cache::default());
+    let cached = Cached::new(&club.state, &cache);
+    for (from, to) in [(0, 14), (3, 3), (2, 7), (13, 20), (16, 17)] {
+        for site in ["hall", ""] {
+            let [kept, afresh] = [&cached as &dyn StateRead, &club.state]
+                .map(|state| report(state, "income", site, month(from), month(to)));
+            assert_eq!(kept, afresh, "{site} {from} {to}");
+        }
+    }
+}
+
+#[test]
+fn a_members_data_does_not_read_the_years_of_others() {
+    let club = club_after(12);
+    let (bobs, _) = club.indexed_data("bob");
+    assert!(bobs.journal.len() > 12 && !bobs.membership_history.is_empty());
+    for topic in ["dues", "site-entry", "vend.m1", "topup"] {
+        assert!(bobs.records.iter().any(|it| it.topic == topic), "{topic}");
+    }
+    let [young, old] = [club, club_after(24)].map(|club| club.indexed_data("alice").1);
+    assert!(
+        old[0] < young[0] + 10 && old[1] > young[1] + 50,
+        "{young:?} {old:?}"
+    );
 }

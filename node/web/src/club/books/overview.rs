@@ -39,11 +39,7 @@ register! {
 
 async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let books = &Books::of(&admin).await?;
-    let listing = Listing::new(
-        &admin,
-        table(books, &books.lines_of(books.year()).await?),
-        (0, true),
-    );
+    let listing = lines(books).await?;
     if let Some(file) = listing.export("books") {
         return Ok(file);
     }
@@ -67,6 +63,24 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         (crate::club::papers::year_card(&admin))
     };
     Ok(books.show(&t!("menu-books"), &buttons, &content))
+}
+
+/// The year's lines. Only a search, another order or an export reads them all.
+async fn lines<'a>(books: &Books<'a>) -> Result<Listing<'a>, Refusal> {
+    const NEWEST_FIRST: (usize, bool) = (0, true);
+    let (admin, year) = (books.admin, books.year());
+    if !Listing::is_plain(admin) {
+        let all = books.lines_of(year).await?;
+        return Ok(Listing::new(admin, table(books, &all), NEWEST_FIRST));
+    }
+    let (asked, shown) = ((books.club.site_id.clone(), year), Listing::shown(admin));
+    let (total, lines) = (admin.call(asked, |api, it| api.newest_book_lines(it, shown))).await?;
+    Ok(Listing::plain(
+        admin,
+        table(books, &lines),
+        total,
+        NEWEST_FIRST,
+    ))
 }
 
 fn table(books: &Books<'_>, lines: &[BookLine]) -> Table {

@@ -113,7 +113,7 @@ async fn approve(
         action: Some(action),
         wait_for: Stage::Final.into(),
         timeout_ms: TIMEOUT_MS,
-        prove: false,
+        ..SubmitRequest::default()
     };
     let timeout = Duration::from_millis(TIMEOUT_MS.into()) + TRANSIT;
     let answered = tokio::time::timeout(timeout, client.submit(request)).await;

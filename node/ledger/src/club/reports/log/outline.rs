@@ -2,13 +2,14 @@
 
 use dctrl_proto::v1::BusBody;
 use dctrl_proto::v1::bus_body::Event;
+use serde::{Deserialize, Serialize};
 
 use super::{LOG, key};
 use crate::StateRead;
 use crate::core::tables;
 
-#[derive(Default)]
-struct Outline {
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Outline {
     /// The number of the last row that has been looked at.
     last: u64,
     numbers: Vec<u64>,

@@ -6,14 +6,14 @@ use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     BusBody, Machine, MachineChanged, MachineId, MemberId, Membership, SiteId, SlotChanged,
 };
-use prost::Message;
+use serde::{Deserialize, Serialize};
 
 use super::{LAST, LOG, key};
 use crate::StateRead;
 use crate::core::tables;
 
 /// By machine: from which height on it stood at which site.
-#[derive(Clone, Default)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Places(BTreeMap<MachineId, Vec<(u64, SiteId)>>);
 
 impl Places {
@@ -38,7 +38,7 @@ impl Places {
 
 /// Which of the log's first rows still matter to a report about a later time. Only their numbers are
 /// kept, because rows change when a member's data is erased.
-#[derive(Clone, Default)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Summary {
     /// The number of the last row that is taken in.
     last: u64,
@@ -46,8 +46,8 @@ pub(crate) struct Summary {
     /// For a slot or a cash box, only the newest row matters.
     newest: BTreeMap<[String; 3], u64>,
     /// While a membership runs on the same terms, only its first and last rows matter. These are the
-    /// terms, and the last row if it is not the first.
-    running: BTreeMap<MemberId, (Vec<u8>, Option<u64>)>,
+    /// first, and the last if it is another one.
+    running: BTreeMap<MemberId, (u64, Option<u64>)>,
     pub(crate) places: Places,
 }
 
@@ -96,24 +96,28 @@ impl Summary {
                 Some(Event::Machine(MachineChanged { machine: Some(it) })) => {
                     self.places.add(row.height, it);
                 }
-                Some(Event::Membership(it)) => self.take_membership(it),
+                Some(Event::Membership(it)) => self.take_membership(state, it),
                 _ => {}
             }
         }
     }
 
-    fn take_membership(&mut self, mut row: Membership) {
+    fn take_membership(&mut self, state: &dyn StateRead, row: Membership) {
         self.kept.insert(self.last);
         let before = self.running.remove(&row.member_id);
-        if row.standing().runs() {
-            row.standing = 0;
-            let terms = row.encode_to_vec();
-            let same = before.filter(|(before, _)| *before == terms);
-            if let Some((_, Some(between))) = &same {
-                self.kept.remove(between);
-            }
-            self.running
-                .insert(row.member_id, (terms, same.map(|_| self.last)));
+        if !row.standing().runs() {
+            return;
         }
+        let has_same_terms = |(first, _): &(u64, Option<u64>)| {
+            let first = tables::read(state, &key(*first)).and_then(|it: BusBody| it.event);
+            let standing = row.standing;
+            matches!(first, Some(Event::Membership(first)) if Membership { standing, ..first.clone() } == row)
+        };
+        let same = before.filter(has_same_terms);
+        if let Some((_, Some(between))) = same {
+            self.kept.remove(&between);
+        }
+        let run = same.map_or((self.last, None), |(first, _)| (first, Some(self.last)));
+        self.running.insert(row.member_id, run);
     }
 }
