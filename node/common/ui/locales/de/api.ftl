@@ -74,6 +74,7 @@ refusal-socket-upgrade = Diese Adresse spricht nur WebSocket.
 refusal-store-pruned = So alte Blöcke bewahrt dieser Knoten nicht auf. Frag einen anderen.
 refusal-store-read = Dieser Knoten kann seine Festplatte nicht lesen. Nimm einen anderen.
 refusal-submit-action = Die Anfrage enthält keine Aktion.
+refusal-submit-following = Eine Anfrage enthält zu viele Aktionen. Teile sie auf.
 refusal-submit-waiters = Auf diesem Knoten warten zu viele Aufrufe. Versuch es gleich noch einmal oder nimm einen anderen.
 refusal-topic-pattern = Die Themen sind ungültig oder zu viele. Prüfe ihre Schreibweise.
 refusal-topic-unknown = In diesem Posteingang gibt es dieses Thema nicht.

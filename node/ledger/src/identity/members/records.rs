@@ -24,7 +24,6 @@ pub(crate) const MEMBERS: Source = Source {
         position: 20,
         document,
     }),
-    ..Source::DEFAULT
 };
 
 pub(crate) fn member(member: Member) -> RecordEvent {

@@ -237,9 +237,13 @@ fn a_members_data_does_not_read_the_years_of_others() {
     for topic in ["dues", "site-entry", "vend.m1", "topup"] {
         assert!(bobs.records.iter().any(|it| it.topic == topic), "{topic}");
     }
-    let [young, old] = [club, club_after(24)].map(|club| club.indexed_data("alice").1);
+    let [young, old] = [club, club_after(24)].map(|club| {
+        // Emails last for a month, but longer here because the club sleeps between its blocks.
+        let emails = club.indexed_data("bob").0.emails.len();
+        club.indexed_data("alice").1.map(|rows| rows - emails)
+    });
     assert!(
-        old[0] < young[0] + 10 && old[1] > young[1] + 50,
+        old[0] == young[0] && old[1] > young[1] + 50,
         "{young:?} {old:?}"
     );
 }
