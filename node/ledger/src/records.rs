@@ -15,7 +15,7 @@ use std::sync::LazyLock;
 
 use dctrl_proto::topic::matches_any;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{BusBody, Refusal};
+use dctrl_proto::v1::{BusBody, GetFacts, Refusal, VendState};
 use prost::Message;
 
 use crate::StateRead;
@@ -25,6 +25,7 @@ use crate::core::records::{RecordEvent, Source, sources};
 use crate::core::refuse::invalid;
 use crate::core::tables;
 use crate::identity::visibility;
+use crate::money::vend_records;
 
 /// The maximum number of events per page.
 pub const PAGE_EVENTS_MAX: usize = 1000;
@@ -67,23 +68,27 @@ pub fn page(
     cursor: &[u8],
     events_max: usize,
 ) -> Result<Page, Refusal> {
-    page_within(state, reader, topics, &|_| true, cursor, events_max)
+    let wanted = GetFacts {
+        topics: topics.to_vec(),
+        cursor: cursor.to_vec(),
+        events_max: events_max.try_into().unwrap_or(u32::MAX),
+        skips_finished_sales: false,
+    };
+    page_within(state, reader, &wanted, &|_| true)
 }
 
-/// Like [`page`], but restricted to the topics that `allowed` accepts.
+/// Like [`page`], for a request, and restricted to the topics that `allowed` accepts.
 ///
 /// # Errors
 /// As [`page`].
 pub fn page_within(
     state: &dyn StateRead,
     reader: &Reader,
-    topics: &[String],
+    wanted: &GetFacts,
     allowed: &dyn Fn(&str) -> bool,
-    cursor: &[u8],
-    events_max: usize,
 ) -> Result<Page, Refusal> {
-    let (mut number, mut after) = parse(cursor)?;
-    let mut page = Growing::new(state, topics, events_max);
+    let (topics, (mut number, mut after)) = (&wanted.topics, parse(&wanted.cursor)?);
+    let mut page = Growing::new(state, topics, wanted.events_max as usize);
     while let Some(source) = source_from(number) {
         // Behind which row the page can end: of one that it does not show, a reader
         // may not learn the key.
@@ -94,7 +99,10 @@ pub fn page_within(
         while source.is_wanted(topics) && audience::may(reader, source.audience) {
             let rows = state.scan(source.table, after.as_deref(), STEP_ROWS);
             for (key, value) in &rows {
-                let record = (source.record)(state, key, value);
+                let record = match wanted.skips_finished_sales && is_finished_sale(source, value) {
+                    true => None,
+                    false => (source.record)(state, key, value),
+                };
                 let sees = |record: &RecordEvent| {
                     visibility::sees(state, reader, &record.topic, &record.event)
                 };
@@ -119,6 +127,19 @@ pub fn page_within(
         (number, after) = (source.number + 1, None);
     }
     Ok(page.ends(Vec::new()))
+}
+
+fn is_finished_sale(source: &Source, value: &[u8]) -> bool {
+    /// Two fields of a `Vend`, which decode much faster than the whole.
+    #[derive(Message)]
+    struct Outcome {
+        #[prost(enumeration = "VendState", tag = "6")]
+        state: i32,
+        #[prost(string, tag = "10")]
+        address: String,
+    }
+    let is_finished = |it: Outcome| it.state() == VendState::Dispensed && it.address.is_empty();
+    source.table == vend_records::VENDS && Outcome::decode(value).is_ok_and(is_finished)
 }
 
 /// Looks up a topic's records by id, without a table scan, and returns those that `reader` may see.

@@ -15,6 +15,8 @@ const PASS_EVERY: Duration = Duration::from_secs(60 * 60);
 /// A pass that has found something is repeated this much later, because some texts may have been
 /// skipped. Each further repetition waits twice as long.
 const FIRST_REPEAT: Duration = Duration::from_secs(1);
+/// After reading rows that need nothing, it rests this many times as long. A pass reads every year.
+const REST_FACTOR: u32 = 9;
 /// The limits of one action.
 const ROWS_MAX: usize = 100;
 const BYTES_MAX: usize = 48 << 10;
@@ -66,10 +68,12 @@ impl ClearTextWorker {
             }
         }
         let (after, has_found) = self.running.get_or_insert_default().clone();
+        let begun = Instant::now();
         let (found, next) = self
             .client
             .read(move |state, node| query::clear_texts(state, node, &after))
             .await;
+        let rest = begun.elapsed() * if found.is_empty() { REST_FACTOR } else { 0 };
         let has_found = has_found || !found.is_empty();
         if !found.is_empty() {
             for rows in batches(self.client.service.encrypt_stored(found).await?) {
@@ -90,7 +94,7 @@ impl ClearTextWorker {
                 FIRST_REPEAT
             };
         }
-        Ok(Next::After(Duration::ZERO))
+        Ok(Next::Pause(rest))
     }
 }
 

@@ -113,16 +113,7 @@ impl Service {
         self.read_texts(asker.clone(), move |snapshot, reader, _| {
             asker.require_some(&wanted.topics)?;
             audience::require_some(reader, &wanted.topics)?;
-            let most = wanted.events_max as usize;
-            let allowed = |topic: &str| asker.reads(topic);
-            let page = records::page_within(
-                snapshot,
-                reader,
-                &wanted.topics,
-                &allowed,
-                &wanted.cursor,
-                most,
-            )?;
+            let page = records::page_within(snapshot, reader, &wanted, &|it| asker.reads(it))?;
             Ok(FactsReply {
                 height: page.height,
                 events: page.events,

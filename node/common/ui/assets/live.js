@@ -176,15 +176,16 @@ async function fillPickers({ target }) {
  * @param {Event} event
  */
 async function fillSuggestions({ target }) {
-  const list = document.querySelector("#members[data-later]");
-  if (!list || !(target instanceof Element)) return;
-  if (!target.closest("form")?.querySelector("[list=members]")) return;
+  if (!(target instanceof Element)) return;
+  const lists = [...document.querySelectorAll("datalist[data-later]")];
+  const list = lists.find(({ id }) => target.closest("form")?.querySelector(`[list=${id}]`));
+  if (!list) return;
   list.removeAttribute("data-later");
   const url = new URL(location.href);
   url.searchParams.set("pick", "all");
   const asked = fetch(url, { headers: { accept: "text/html" } });
   const text = await asked.then((answer) => answer.text()).catch(() => "");
-  const whole = new DOMParser().parseFromString(text, "text/html").getElementById("members");
+  const whole = new DOMParser().parseFromString(text, "text/html").getElementById(list.id);
   if (whole) list.replaceChildren(...whole.children);
   else list.setAttribute("data-later", "");
 }

@@ -73,6 +73,20 @@ pub trait ClubReader {
         Ok(self.all_pages(request).await?.lines)
     }
 
+    /// The line with an id on a day.
+    async fn book_line(
+        &self,
+        site_id: &SiteId,
+        day: &str,
+        id: &str,
+    ) -> Result<Option<BookLine>, Self::Error> {
+        let mut request = books_request(site_id, BooksList::Lines);
+        (request.from_on, request.to_on) = (day.to_owned(), day.to_owned());
+        id.clone_into(&mut request.line_id);
+        let lines = self.read_books(request).await?.lines;
+        Ok(lines.into_iter().find(|it| it.id == id))
+    }
+
     /// The lines that name a member, and their payments that are no line.
     async fn payments(&self, site_id: &SiteId, id: &MemberId) -> Result<BooksReply, Self::Error> {
         let mut request = books_request(site_id, BooksList::Payments);

@@ -145,12 +145,14 @@ impl RpcHandler {
         rights
             .api_key
             .take_if(|_| rights.grants.iter().any(is_machines));
-        let topics = rights.within(&wanted.topics)?;
+        let wanted = GetFacts {
+            topics: rights.within(&wanted.topics)?,
+            ..wanted.clone()
+        };
         let reader = rights
             .api_key
             .map_or(Reader::Officer, |key| Reader::Program(key.into()));
-        let most = wanted.events_max as usize;
-        let page = records::page(&snapshot, &reader, &topics, &wanted.cursor, most)?;
+        let page = records::page_within(&snapshot, &reader, &wanted, &|_| true)?;
         Ok(FactsReply {
             height: page.height,
             events: page.events,

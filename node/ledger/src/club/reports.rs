@@ -4,6 +4,7 @@
 mod cash;
 mod counts;
 mod currencies;
+mod groups;
 mod invoices;
 pub(crate) mod log;
 mod money;
@@ -138,37 +139,39 @@ pub fn report(state: &dyn StateRead, request: GetReportRequest) -> Result<Report
         return running::report(state, request);
     }
     // Report an invalid kind before any other error.
-    in_sats(&request, true)?;
+    columns(&request, true)?;
     make(&Period::read(state, request, None)?)
 }
 
-/// Selects the function that builds a report's columns of sats or counts.
-fn in_sats(
-    request: &GetReportRequest,
-    has_bitcoin: bool,
-) -> Result<fn(&Period<'_>) -> Report, Refusal> {
+/// Builds a report's columns of sats or counts, and those in each currency if it has any.
+type Columns = fn(&Period<'_>) -> (Report, Option<currencies::Reports>);
+
+fn columns(request: &GetReportRequest, has_bitcoin: bool) -> Result<Columns, Refusal> {
     let (has_group, is_whole) = (!request.group.is_empty(), is_whole(request));
     let refuse = |message| Err(invalid("report.kind", "kind", message));
     Ok(match request.kind() {
-        ReportKind::Income => money::income,
-        ReportKind::Members => counts::members,
-        ReportKind::Balances if is_whole && has_bitcoin => money::accounts,
-        ReportKind::Balances => money::balances,
-        ReportKind::Aging => money::aging,
-        ReportKind::Groups => money::groups,
-        ReportKind::Stock if !has_group => counts::stock,
-        ReportKind::Stock => return refuse("Stock belongs to no group."),
-        ReportKind::Cash if !has_group => cash::of_machines,
-        ReportKind::Cash => return refuse("Cash belongs to no group."),
-        ReportKind::Chores => money::chores,
-        ReportKind::Books => |_: &Period<'_>| {
-            Table::<0>::new().report(
-                &["account"],
-                [],
-                "What a site has is positive, and what it owes or has earned is negative.",
-            )
+        ReportKind::Income => |it| (money::income(it), Some(currencies::income(it))),
+        ReportKind::Members => |it| (counts::members(it), None),
+        ReportKind::Balances if is_whole && has_bitcoin => |it| (money::accounts(it), None),
+        ReportKind::Balances => |it| (money::balances(it), Some(currencies::balances(it))),
+        ReportKind::Aging => |it| (money::aging(it), Some(currencies::aging(it))),
+        ReportKind::Groups => |it| {
+            let (in_sats, in_currency) = groups::report(it);
+            (in_sats, Some(in_currency))
         },
-        ReportKind::Settlement if is_whole => money::settlement,
+        ReportKind::Stock if !has_group => |it| (counts::stock(it), None),
+        ReportKind::Stock => return refuse("Stock belongs to no group."),
+        ReportKind::Cash if !has_group => |it| (cash::of_machines(it), None),
+        ReportKind::Cash => return refuse("Cash belongs to no group."),
+        ReportKind::Chores => |it| (money::chores(it), None),
+        ReportKind::Books => |it| {
+            let note = "What a site has is positive, and what it owes or has earned is negative.";
+            let in_sats = Table::<0>::new().report(&["account"], [], note);
+            (in_sats, Some(currencies::books(it)))
+        },
+        ReportKind::Settlement if is_whole => {
+            |it| (money::settlement(it), Some(currencies::settlement(it)))
+        }
         ReportKind::Settlement => return refuse("Settlement is of the whole federation."),
         ReportKind::Unspecified => {
             return refuse(
@@ -183,20 +186,11 @@ fn is_whole(request: &GetReportRequest) -> bool {
 }
 
 fn make(period: &Period<'_>) -> Result<Report, Refusal> {
-    let (kind, is_whole) = (period.request.kind(), is_whole(&period.request));
-    let mut made = in_sats(&period.request, period.has_bitcoin)?(period);
-    let in_currency: Option<fn(&Period<'_>) -> currencies::Reports> = match kind {
-        ReportKind::Income => Some(currencies::income),
-        ReportKind::Balances if !is_whole || !period.has_bitcoin => Some(currencies::balances),
-        ReportKind::Aging => Some(currencies::aging),
-        ReportKind::Groups => Some(currencies::groups),
-        ReportKind::Settlement => Some(currencies::settlement),
-        ReportKind::Books => Some(currencies::books),
-        _ => None,
-    };
+    let kind = period.request.kind();
+    let (mut made, in_currency) = columns(&period.request, period.has_bitcoin)?(period);
     if let Some(in_currency) = in_currency {
         let width = made.numbers.len();
-        currencies::extend(period, &mut made, in_currency(period));
+        currencies::extend(period, &mut made, in_currency);
         if !period.has_bitcoin && width > 0 {
             // Keep the first column of the groups report, which counts members.
             currencies::without_sats(&mut made, usize::from(kind == ReportKind::Groups), width);

@@ -17,6 +17,20 @@ pub(crate) fn read<M: Message + Default>(state: &dyn StateRead, key: &[u8]) -> O
     state.get(key).map(|value| decode(key, &value))
 }
 
+/// The messages at keys that must be there, read in steps. Keys in ascending order are read fastest.
+pub(crate) fn read_all<M: Message + Default>(
+    state: &dyn StateRead,
+    mut keys: impl Iterator<Item = Vec<u8>>,
+) -> impl Iterator<Item = M> {
+    let step = move || {
+        let keys = Vec::from_iter(keys.by_ref().take(WALK_ROWS));
+        let values = state.get_all(&Vec::from_iter(keys.iter().map(Vec::as_slice)));
+        (!keys.is_empty()).then(|| keys.into_iter().zip(values))
+    };
+    let rows = std::iter::from_fn(step).flatten();
+    rows.map(|(key, value)| decode(&key, &value.expect("a row that another names is there")))
+}
+
 /// Decodes a value of the state.
 pub(crate) fn decode<M: Message + Default>(key: &[u8], value: &[u8]) -> M {
     match M::decode(value) {

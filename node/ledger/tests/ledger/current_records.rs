@@ -1,13 +1,13 @@
 //! The current records are what a follower of all frames knows, from wherever it begins.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_ledger::{MemoryState, StateRead, audience::Reader, records};
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{BusBody, Outcome, Tab, TabView};
+use dctrl_proto::v1::{BusBody, GetFacts, Outcome, Tab, TabView, VendQuote};
 use serde_json::Value;
 
-use crate::common::{Federation, PRICE};
+use crate::common::{ALICE, Federation, PRICE};
 
 /// What a follower knows: the newest event of each thing that lasts.
 pub(crate) type Known = BTreeMap<String, Event>;
@@ -253,4 +253,41 @@ fn a_payment_that_one_node_alone_reports_is_no_current_record_yet() {
     assert!(all(&federation.state, &["payment"], 0).is_empty());
     federation.see(&crate::common::NODES[1..2], &seen);
     assert_eq!(all(&federation.state, &["payment"], 0).len(), 1);
+}
+
+#[test]
+fn a_reader_can_skip_the_dispensed_sales_that_have_no_address() {
+    let mut federation = Federation::new();
+    let with_address = federation.quote();
+    federation.pay(&with_address, 1, 3 * PRICE);
+    federation.finish(&with_address, Outcome::Dispensed);
+    let [finished, running] = [true, false].map(|is_dispensed| {
+        let quote = VendQuote {
+            machine_id: "m1".into(),
+            slot: "A1".into(),
+            member_id: "alice".into(),
+            from_tab: true,
+            ..VendQuote::default()
+        };
+        let id = federation.submit(ALICE, &quote).unwrap();
+        if is_dispensed {
+            federation.finish(&federation.vend(&id), Outcome::Dispensed);
+        }
+        id
+    });
+    let ids = |skips_finished_sales| {
+        let wanted = GetFacts {
+            topics: vec!["vend.".into()],
+            skips_finished_sales,
+            ..GetFacts::default()
+        };
+        let page = records::page_within(&federation.state, &Reader::Officer, &wanted, &|_| true);
+        let events = page.unwrap().events.into_iter();
+        BTreeSet::from_iter(events.filter_map(|body| match body.event? {
+            Event::Vend(changed) => Some(changed.vend?.id),
+            _ => None,
+        }))
+    };
+    assert!(ids(false).contains(&finished));
+    assert_eq!(ids(true), [with_address.id, running].into());
 }

@@ -304,10 +304,15 @@ impl People {
 }
 
 impl Admin {
+    /// Whether this page's pickers have all people at once.
+    pub(crate) fn lists_everybody(&self, people: &People) -> bool {
+        people.listed.len() <= PICKER_MAX || self.params.text("pick") == "all"
+    }
+
     /// What this page's pickers offer. In a long list these are only the `chosen` people, and the
     /// browser asks for the page with `pick=all` when it needs the rest.
     pub(crate) fn picker(&self, people: &People, chosen: &[&str]) -> Members {
-        if people.listed.len() <= PICKER_MAX || self.params.text("pick") == "all" {
+        if self.lists_everybody(people) {
             return people.options().into();
         }
         let option = |id: &&str| {

@@ -184,16 +184,22 @@ impl Admin {
 
     /// What transfers are matched with.
     pub(super) async fn matcher(&self, debits: Vec<DirectDebit>) -> Result<Matcher<'_>, Refusal> {
+        let people = self.people().await?;
+        Ok(Matcher {
+            members: people.all().map(|one| one.view.clone()).collect(),
+            ..self.matcher_without_members(debits).await?
+        })
+    }
+
+    async fn matcher_without_members(
+        &self,
+        debits: Vec<DirectDebit>,
+    ) -> Result<Matcher<'_>, Refusal> {
         let club = self.require_club()?;
         let mut terms = self.terms.iter();
         Ok(Matcher {
             club,
-            members: self
-                .people()
-                .await?
-                .all()
-                .map(|one| one.view.clone())
-                .collect(),
+            members: Vec::new(),
             has_accounts: terms
                 .any(|it| it.site_id == club.site_id && it.currency == club.currency),
             debits,

@@ -441,6 +441,7 @@ impl CurrentUser {
                 topics: vec![topic.to_owned()],
                 cursor,
                 events_max: 1,
+                ..GetFacts::default()
             };
             let page = self.call(request, |api, it| api.get_facts(it)).await?;
             if !page.events.is_empty() || !page.more {
@@ -468,7 +469,7 @@ impl CurrentUser {
             let request = GetFacts {
                 topics,
                 cursor,
-                events_max: 0,
+                ..GetFacts::default()
             };
             let page = self.call(request, |api, it| api.get_facts(it)).await?;
             events.extend(page.events.into_iter().filter_map(|body| body.event));

@@ -75,7 +75,11 @@ fn long_lists_are_paged_sorted_searched_and_follow_each_change() {
         .assert_lacks("[[Undo")
         .follow("Check what an undo would do")
         .assert_shows("[[Undo");
+}
 
+#[test]
+fn long_lists_of_members_come_only_when_a_field_needs_them() {
+    let (federation, mut admin) = start_large_club();
     let options =
         |admin: &mut Browser, path| admin.open(path).response().body.matches(">Member ").count();
     assert_eq!(options(&mut admin, "/desk/people"), 0);
@@ -86,6 +90,22 @@ fn long_lists_are_paged_sorted_searched_and_follow_each_change() {
             .contains("data-rest=\"/desk/people?site=alpha&amp;pick=all\"")
     );
     assert!(options(&mut admin, "/desk/people?pick=all") >= 210);
+    let payers = |admin: &mut Browser, path| {
+        admin
+            .open(path)
+            .response()
+            .body
+            .matches("<option value=\"Member ")
+            .count()
+    };
+    assert_eq!(payers(&mut admin, "/desk/books/add"), 0);
+    assert!(
+        admin
+            .response()
+            .body
+            .contains("<datalist id=\"payers\" data-later>")
+    );
+    assert_eq!(payers(&mut admin, "/desk/books/add?pick=all"), 210);
     federation
         .operator()
         .cli("sites grant alpha alice --role restocker");

@@ -33,7 +33,7 @@ pub async fn run(context: &mut Context, args: RecordsArgs) -> Result<(), Failure
         let request = GetFacts {
             topics: args.topic.clone(),
             cursor,
-            events_max: 0,
+            ..GetFacts::default()
         };
         let Answered { reply, .. } = context
             .nodes

@@ -13,8 +13,8 @@ use super::{RequestId, SubmitArgs, TRANSIT, Wait, checked, hand_in, sign};
 use crate::{context::Context, failure::Failure};
 
 /// Actions that are on their way at once. More might exceed a signer's share of a block, and those
-/// that are deferred lose their place in the order.
-const WINDOW: usize = 32;
+/// that are deferred lose their place in the order. A purchase also has to wait for such a block.
+const WINDOW: usize = 16;
 /// The most bytes of actions that follow the first in one request.
 const FOLLOWING_BYTES_MAX: usize = 128 << 10;
 

@@ -78,6 +78,8 @@ struct Reading {
     /// Heights of the first and of the last page.
     heights: Option<(u64, u64)>,
     failures: u32,
+    /// The subscriber has had no earlier records, so it need not hear of the sales that are over.
+    is_first: bool,
 }
 
 /// Current records and frames of some topics.
@@ -113,7 +115,10 @@ impl Feed {
             health,
             stop,
             page: VecDeque::new(),
-            reading: Some(Reading::default()),
+            reading: Some(Reading {
+                is_first: true,
+                ..Reading::default()
+            }),
             until: Position::default(),
             give_up_at: None,
             caught_up: false,
@@ -201,6 +206,7 @@ impl Feed {
             topics: self.topics.clone(),
             cursor: reading.cursor.clone(),
             events_max: 0,
+            skips_finished_sales: reading.is_first,
         };
         let least = reading.heights.map_or(0, |(first, _)| first);
         let least = least.max(reading.height_min);
@@ -243,6 +249,7 @@ impl Feed {
         *reading = Reading {
             failures: reading.failures,
             height_min: reading.height_min,
+            is_first: reading.is_first && reading.heights.is_none(),
             ..Reading::default()
         };
         self.rpc.prefer_next();

@@ -93,21 +93,34 @@ impl Books {
         site_id: &SiteId,
         from: Day,
     ) -> Result<Self, R::Error> {
+        let from = from.plus(-REMEMBERED_DAYS).to_string();
+        let from = from.max(FIRST_DAY.into());
+        let without_lines = Self::without_lines(reader, site_id).await?;
+        Ok(Self {
+            days: reader.books(site_id, BooksList::Days).await?.days,
+            lines: reader.book_lines(site_id, &from, LAST_DAY).await?,
+            ..without_lines
+        })
+    }
+
+    /// Reads what a line can be assigned to, which is not enough to decide about one.
+    ///
+    /// # Errors
+    /// Any error from `reader`.
+    pub async fn without_lines<R: ClubReader>(
+        reader: &R,
+        site_id: &SiteId,
+    ) -> Result<Self, R::Error> {
         let overview = reader.books(site_id, BooksList::Unspecified).await?;
         let mut balances = overview.balances.iter();
         let unconfirmed = balances.find(|it| it.account == dctrl_proto::account::books::BANK);
-        let from = from
-            .plus(-REMEMBERED_DAYS)
-            .to_string()
-            .max(FIRST_DAY.into());
         Ok(Self {
             closed_year: overview.closed_year,
             cards_from_on: overview.cards_from_on.clone(),
             unconfirmed: unconfirmed.map_or(0, |it| it.amount),
             settings: books::completed(overview.settings.unwrap_or_default()),
-            days: reader.books(site_id, BooksList::Days).await?.days,
             claims: reader.books(site_id, BooksList::Claims).await?.claims,
-            lines: reader.book_lines(site_id, &from, LAST_DAY).await?,
+            ..Self::default()
         })
     }
 

@@ -5,6 +5,7 @@ use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     Billing, DuesInvoice, DuesState, DuesStep, MailKind, MemberId, Membership, Refusal,
 };
+use prost::Message;
 
 use super::keys;
 use crate::StateRead;
@@ -92,11 +93,21 @@ pub(crate) fn find(state: &dyn StateRead, id: &str) -> Result<DuesInvoice, Refus
         .ok_or_else(|| not_found("dues.invoice", format!("There is no invoice {id}.")))
 }
 
-/// Up to `most` of the same member's invoices that follow this one.
-pub(crate) fn after(state: &dyn StateRead, invoice: &DuesInvoice, most: usize) -> Vec<DuesInvoice> {
-    let own = text(keys::INVOICES, &format!("{}.", invoice.member_id));
-    let rows = state.scan(&own, Some(&text(keys::INVOICES, &invoice.id)), most);
-    Vec::from_iter(rows.iter().map(|(key, value)| tables::decode(key, value)))
+/// An invoice and up to `most` of the same member's next ones, each decoded as `M`. Empty if there is none
+/// with this id.
+pub(crate) fn with_later<M: Message + Default>(
+    state: &dyn StateRead,
+    id: &str,
+    most: usize,
+) -> Vec<M> {
+    let key = text(keys::INVOICES, id);
+    let Some(asked) = tables::read(state, &key) else {
+        return Vec::new();
+    };
+    let own = text(keys::INVOICES, &format!("{}.", DuesInvoice::member_in(id)));
+    let later = state.scan(&own, Some(&key), most);
+    let later = later.iter().map(|(key, value)| tables::decode(key, value));
+    std::iter::once(asked).chain(later).collect()
 }
 
 pub(crate) fn require_open(state: &dyn StateRead, id: &str) -> Result<DuesInvoice, Refusal> {

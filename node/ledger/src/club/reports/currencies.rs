@@ -4,6 +4,7 @@
 //! an invoice counts at that invoice's rate.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use dctrl_proto::account::books;
 use dctrl_proto::currency::decimals;
@@ -11,14 +12,10 @@ use dctrl_proto::v1::{Report, ReportRow, SiteEntry, SitePosting};
 use serde::{Deserialize, Serialize};
 
 use super::invoices::Invoice;
-use super::money::{AGES, age, dues_of, in_groups, kind_of};
+use super::money::{AGES, age, dues_of, kind_of};
+use super::period::{ANY, OF_DUES};
 use super::{Period, Table};
-use crate::core::tables;
 use crate::money::books::DUES_KEPT;
-
-/// Parts of the names of all accounts, and of those whose entries can move an invoice.
-const ANY: &str = "";
-const OF_DUES: &str = ":dues";
 
 /// By currency.
 pub(super) type Reports = BTreeMap<String, Report>;
@@ -27,33 +24,35 @@ pub(super) type Reports = BTreeMap<String, Report>;
 #[derive(Clone, Default, Serialize, Deserialize)]
 pub(super) struct Carried {
     pub(super) currencies: BTreeSet<String>,
-    /// By invoice: the sats that are billed and paid, unless both are the whole invoice.
-    unsettled: BTreeMap<String, (i64, i64)>,
+    /// By invoice: the sats that are billed and paid, unless both are the whole invoice. It is copied only
+    /// by a report that changes it.
+    unsettled: Arc<BTreeMap<String, (i64, i64)>>,
 }
 
 /// What has happened to an invoice at one time, in its currency.
-struct Movement<'i> {
-    time_ms: u64,
-    invoice: &'i Invoice,
-    billed: i64,
-    paid: i64,
+pub(super) struct Movement<'i> {
+    pub(super) time_ms: u64,
+    pub(super) invoice: &'i Invoice,
+    pub(super) billed: i64,
+    pub(super) paid: i64,
     /// The part of `paid` that came in the currency itself.
     paid_to_the_club: i64,
 }
 
-fn invoice(period: &Period<'_>, id: &str) -> Invoice {
-    tables::must(period.invoice(id))
-}
-
-/// Visits the federation journal's movements on invoices in sats. Running totals are rounded, so
-/// that the parts add up. They are rounded up, because a transfer's sats were rounded down.
-fn movements_in_sats(period: &Period<'_>, mut visit: impl FnMut(Movement<'_>)) {
+/// Visits the federation journal's movements on invoices, each with the sats that it bills and pays. Running
+/// totals are rounded, so that the parts add up. They are rounded up, because a transfer's sats were rounded
+/// down.
+pub(super) fn movements_in_sats(
+    period: &Period<'_>,
+    mut visit: impl FnMut((i64, i64), Movement<'_>),
+) {
     let unsettled = &mut period.carried.borrow_mut().unsettled;
     for entry in period
-        .journal()
+        .journal(OF_DUES)
         .filter(|one| dues_of(one) != (0, 0) && period.concerns(one))
     {
-        let (invoice, moved) = (invoice(period, &entry.reference), dues_of(&entry));
+        let (invoice, moved) = (period.invoice(&entry.reference), dues_of(&entry));
+        let unsettled = Arc::make_mut(unsettled);
         let (amount, whole) = (i128::from(invoice.amount), i128::from(invoice.sats));
         let worth = |sats: i64| {
             i64::try_from((i128::from(sats) * amount + whole - 1) / whole).unwrap_or_default()
@@ -69,13 +68,16 @@ fn movements_in_sats(period: &Period<'_>, mut visit: impl FnMut(Movement<'_>)) {
         }
         let paid = worth(after.1) - worth(before.1);
         let is_kept = entry.postings.iter().any(|it| it.account == DUES_KEPT);
-        visit(Movement {
-            time_ms: entry.time_ms,
-            invoice: &invoice,
-            billed: worth(after.0) - worth(before.0),
-            paid,
-            paid_to_the_club: if is_kept { paid } else { 0 },
-        });
+        visit(
+            moved,
+            Movement {
+                time_ms: entry.time_ms,
+                invoice: &invoice,
+                billed: worth(after.0) - worth(before.0),
+                paid,
+                paid_to_the_club: if is_kept { paid } else { 0 },
+            },
+        );
     }
 }
 
@@ -92,7 +94,7 @@ fn movements_of(period: &Period<'_>, entry: &SiteEntry, mut visit: impl FnMut(Mo
         moves.extend([(counted_ms, 0, paid), (entry.time_ms, 0, -paid)]);
     }
     for (time_ms, billed, paid) in moves.into_iter().filter(|one| one.0 < period.span_ms.end) {
-        let invoice = &invoice(period, &entry.reference);
+        let invoice = &period.invoice(&entry.reference);
         if invoice.debtor.currency == entry.currency {
             visit(Movement {
                 time_ms,
@@ -109,14 +111,14 @@ fn movements_of(period: &Period<'_>, entry: &SiteEntry, mut visit: impl FnMut(Mo
 type OfEntry<'f, const N: usize> = &'f dyn Fn(&mut Table<N>, &SiteEntry);
 type OfMovement<'f, const N: usize> = &'f dyn Fn(&mut Table<N>, &Movement<'_>);
 
-/// A table for the club's currency and for each one that has entries, from one pass over the books. Only
-/// entries with `accounts` in the name of an account have to be looked at.
-fn by_currency<const N: usize>(
+/// A table for the club's currency and for each one that has entries, from one pass over the sites' books.
+/// Only entries with `accounts` in the name of an account have to be looked at.
+pub(super) fn of_sites<const N: usize>(
     period: &Period<'_>,
     accounts: &'static str,
     of_entry: OfEntry<'_, N>,
     of_movement: Option<OfMovement<'_, N>>,
-) -> impl Iterator<Item = (String, Table<N>)> + use<N> {
+) -> BTreeMap<String, Table<N>> {
     let club = period
         .club
         .as_ref()
@@ -137,22 +139,34 @@ fn by_currency<const N: usize>(
             movements_of(period, &entry, |it| of_movement(table, &it));
         }
     }
+    period.carried.borrow_mut().currencies = tables.keys().cloned().collect();
+    tables
+}
+
+/// [`of_sites`], with the movements in the federation's journal too.
+fn by_currency<const N: usize>(
+    period: &Period<'_>,
+    accounts: &'static str,
+    of_entry: OfEntry<'_, N>,
+    of_movement: Option<OfMovement<'_, N>>,
+) -> BTreeMap<String, Table<N>> {
+    let mut tables = of_sites(period, accounts, of_entry, of_movement);
     if let Some(of_movement) = of_movement.filter(|_| !tables.is_empty()) {
-        movements_in_sats(period, |it| {
+        movements_in_sats(period, |_, it| {
             if let Some(table) = tables.get_mut(&it.invoice.debtor.currency) {
                 of_movement(table, &it);
             }
         });
     }
-    period.carried.borrow_mut().currencies = tables.keys().cloned().collect();
-    tables.into_iter()
+    tables
 }
 
-fn reports<const N: usize>(
-    tables: impl Iterator<Item = (String, Table<N>)>,
+pub(super) fn reports<const N: usize>(
+    tables: BTreeMap<String, Table<N>>,
     numbers: [&str; N],
 ) -> Reports {
     tables
+        .into_iter()
         .map(|(currency, table)| (currency, table.without_zeros().report(&[], numbers, "")))
         .collect()
 }
@@ -276,26 +290,6 @@ pub(super) fn aging(period: &Period<'_>) -> Reports {
         table.row(&[&it.invoice.debtor.member_id])[age(period, it.invoice)] += it.billed - it.paid;
     };
     reports(by_currency(period, OF_DUES, &|_, _| {}, Some(&open)), AGES)
-}
-
-pub(super) fn groups(period: &Period<'_>) -> Reports {
-    let count = |table: &mut Table<3>, it: &Movement<'_>| {
-        let within = i64::from(period.span_ms.contains(&it.time_ms));
-        for labels in period
-            .member(&it.invoice.debtor.member_id)
-            .into_iter()
-            .flat_map(in_groups)
-        {
-            table.add(
-                &labels,
-                [it.billed * within, it.paid * within, it.billed - it.paid],
-            );
-        }
-    };
-    reports(
-        by_currency(period, OF_DUES, &|_, _| {}, Some(&count)),
-        ["dues_billed", "dues_paid", "dues_open"],
-    )
 }
 
 pub(super) fn settlement(period: &Period<'_>) -> Reports {

@@ -7,7 +7,8 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{DuesInvoice, MemberId, Refusal, Sats, SiteId};
+use dctrl_proto::v1::{MemberId, Sats, SiteId};
+use prost::Message;
 
 use crate::StateRead;
 use crate::club::dues;
@@ -24,6 +25,25 @@ pub(super) struct Invoice {
     pub(super) amount: u64,
     pub(super) sats: Sats,
     pub(super) due_on: Day,
+}
+
+/// Those fields of a stored `DuesInvoice`. They decode much faster than the whole.
+#[derive(Message)]
+struct Stored {
+    #[prost(string, tag = "1")]
+    id: String,
+    #[prost(string, tag = "2")]
+    member_id: String,
+    #[prost(string, tag = "3")]
+    site_id: String,
+    #[prost(string, tag = "7")]
+    due_on: String,
+    #[prost(uint64, tag = "8")]
+    amount: u64,
+    #[prost(string, tag = "9")]
+    currency: String,
+    #[prost(uint64, tag = "11")]
+    sats: u64,
 }
 
 /// Who owes which club, in what currency. A member's invoices share it.
@@ -54,23 +74,22 @@ impl Invoices {
         }
     }
 
-    pub(super) fn find(&self, state: &dyn StateRead, id: &str) -> Result<Invoice, Refusal> {
+    pub(super) fn find(&self, state: &dyn StateRead, id: &str) -> Option<Invoice> {
         let mut known = self.known.borrow_mut();
         if let Some(invoice) = known.get(id) {
-            return Ok(invoice.clone());
+            return Some(invoice.clone());
         }
-        let asked = dues::invoices::find(state, id)?;
-        let later = dues::invoices::after(state, &asked, self.ahead.get());
+        let found: Vec<Stored> = dues::invoices::with_later(state, id, self.ahead.get());
         if known.len() >= KNOWN_MAX {
             // With very many members, what was read ahead would be gone before it is needed.
             self.ahead.update(|ahead| ahead / 2);
             known.clear();
         }
         let mut last = Rc::<Debtor>::default();
-        let mut remember = |it: DuesInvoice| {
+        for it in found {
             let debtor = Debtor {
-                site_id: it.site_id,
-                member_id: it.member_id,
+                site_id: it.site_id.into(),
+                member_id: it.member_id.into(),
                 currency: it.currency,
             };
             if *last != debtor {
@@ -79,15 +98,11 @@ impl Invoices {
             let invoice = Invoice {
                 debtor: Rc::clone(&last),
                 amount: it.amount,
-                sats: it.sats,
+                sats: Sats(it.sats),
                 due_on: dues::day(&it.due_on),
             };
-            known.insert(it.id.into(), invoice.clone());
-            invoice
-        };
-        for one in later {
-            remember(one);
+            known.insert(it.id.into(), invoice);
         }
-        Ok(remember(asked))
+        known.get(id).cloned()
     }
 }

@@ -2,13 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::v1::{
-    GetReportRequest, JournalEntry, MemberId, Membership, Posting, Report, SignedSats,
-};
+use dctrl_proto::v1::{GetReportRequest, JournalEntry, MemberId, Posting, Report, SignedSats};
 
 use super::invoices::Invoice;
+use super::period::{ANY, OF_DUES};
 use super::{Period, Table};
-use crate::core::tables;
 use crate::money::books;
 use crate::money::tabs::prepaid_balance::PrepaidBalance;
 
@@ -31,7 +29,7 @@ pub(super) fn dues_of(entry: &JournalEntry) -> (i64, i64) {
 pub(super) fn income(period: &Period<'_>) -> Report {
     let mut table = months(period);
     for entry in period
-        .journal()
+        .journal(ANY)
         .filter(|one| period.span_ms.contains(&one.time_ms))
     {
         let ((billed, paid), kept) = (dues_of(&entry), debit(&entry, books::DUES_KEPT));
@@ -135,19 +133,9 @@ pub(super) fn age(period: &Period<'_>, invoice: &Invoice) -> usize {
     [0, 30, 60, 90].partition_point(|most| *most < late)
 }
 
-/// The labels of the rows of a member's plan and groups.
-pub(super) fn in_groups(one: &Membership) -> impl Iterator<Item = [&str; 2]> {
-    let plan = if one.plan_id().is_empty() {
-        "(family)"
-    } else {
-        one.plan_id()
-    };
-    std::iter::once(["plan", plan]).chain(one.groups().iter().map(|group| ["group", group]))
-}
-
 pub(super) fn aging(period: &Period<'_>) -> Report {
     let mut open = BTreeMap::<String, i64>::new();
-    for entry in period.journal() {
+    for entry in period.journal(OF_DUES) {
         let sats = debit(&entry, books::DUES_OWED);
         if sats != 0 {
             let sum = open.remove(&entry.reference).unwrap_or(0) + sats;
@@ -156,7 +144,7 @@ pub(super) fn aging(period: &Period<'_>) -> Report {
     }
     let mut table = Table::new();
     for (id, sats) in open {
-        let invoice = tables::must(period.invoice(&id));
+        let invoice = period.invoice(&id);
         if period.member(&invoice.debtor.member_id).is_some() {
             table.row(&[&invoice.debtor.member_id])[age(period, &invoice)] += sats;
         }
@@ -169,46 +157,6 @@ pub(super) fn aging(period: &Period<'_>) -> Report {
             period.last
         ),
     )
-}
-
-pub(super) fn groups(period: &Period<'_>) -> Report {
-    let mut table = Table::new();
-    let mut count =
-        |one: &Membership, more| in_groups(one).for_each(|labels| table.add(&labels, more));
-    for one in period
-        .memberships()
-        .keys()
-        .filter_map(|id| period.member(id))
-    {
-        count(one, [one.standing().runs().into(), 0, 0, 0]);
-    }
-    for entry in period.journal() {
-        let owes = entry
-            .postings
-            .iter()
-            .find_map(|one| one.account.strip_prefix(books::DUES_OWED));
-        if let Some(one) = owes
-            .and_then(|id| period.member(id))
-            .filter(|_| period.concerns(&entry))
-        {
-            let ((billed, paid), within) = (
-                dues_of(&entry),
-                i64::from(period.span_ms.contains(&entry.time_ms)),
-            );
-            count(one, [0, billed * within, paid * within, billed - paid]);
-        }
-    }
-    let note = format!(
-        "Dues in sats, by the plans and groups that members had on {}.",
-        period.last
-    );
-    let numbers = ["members", "dues_billed", "dues_paid", "dues_open"];
-    Report {
-        totals: Vec::new(),
-        ..table
-            .without_zeros()
-            .report(&["kind", "name"], numbers, &note)
-    }
 }
 
 pub(super) fn settlement(period: &Period<'_>) -> Report {
@@ -253,7 +201,7 @@ pub(super) fn chores(period: &Period<'_>) -> Report {
             && period.span_ms.contains(&entry.time_ms)
             && (group.is_empty() || period.member(&entry.reference).is_some())
     };
-    for entry in period.journal().filter(is_meant) {
+    for entry in period.journal(books::REWARD).filter(is_meant) {
         for Posting {
             account,
             amount_sats,

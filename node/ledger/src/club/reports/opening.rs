@@ -16,6 +16,7 @@ use serde::{Deserialize, Serialize};
 use super::currencies::Carried;
 use super::log::Summary;
 use super::money::dues_of;
+use super::period::ANY;
 use crate::StateRead;
 use crate::core::tables;
 use crate::money::{accounts, books};
@@ -136,7 +137,7 @@ impl Opening {
         next.log.extend(state, until_ms);
         for entry in self
             .journal
-            .later(state)
+            .later(state, ANY)
             .take_while(|one| one.time_ms < until_ms)
         {
             next.journal.take(state, entry);
@@ -188,14 +189,15 @@ impl Opening {
         }
     }
 
-    /// The earlier entries of the invoices that are not settled, and then all later entries.
+    /// The earlier entries of the invoices that are not settled, and then the later entries that contain `text`.
     pub(super) fn journal<'a>(
         &'a self,
         state: &'a dyn StateRead,
+        text: &'static str,
     ) -> impl Iterator<Item = JournalEntry> {
         let open: BTreeSet<u64> = self.journal.open.values().flatten().copied().collect();
-        let open = open.into_iter().map(|number| journal_entry(state, number));
-        open.chain(self.journal.later(state))
+        let open = tables::read_all(state, open.into_iter().map(books::keys::journal));
+        open.chain(self.journal.later(state, text))
     }
 
     /// The entries of all sites' books in no order, with sums in the place of most earlier ones. Later ones
@@ -229,12 +231,18 @@ fn decode(sum: &[u8]) -> SiteEntry {
 }
 
 impl Journal {
-    fn later<'s>(&self, state: &'s dyn StateRead) -> impl Iterator<Item = JournalEntry> + use<'s> {
-        tables::rows_after(
-            state,
-            books::keys::JOURNAL.to_vec(),
+    fn later<'s>(
+        &self,
+        state: &'s dyn StateRead,
+        text: &'static str,
+    ) -> impl Iterator<Item = JournalEntry> + use<'s> {
+        let (finder, last) = (
+            memchr::memmem::Finder::new(text),
             books::keys::journal(self.last),
-        )
+        );
+        tables::walk_after(state, books::keys::JOURNAL, Some(last))
+            .filter(move |(_, value)| finder.find(value).is_some())
+            .map(|(key, value)| tables::decode(&key, &value))
     }
 
     fn take(&mut self, state: &dyn StateRead, entry: JournalEntry) {

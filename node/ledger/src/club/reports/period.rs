@@ -26,6 +26,10 @@ use crate::money::{books, vend_records, wallet};
 /// The longest span of one report: a hundred years.
 const MONTHS_MAX: i64 = 1_200;
 
+/// Texts that are in all entries, and in those that can move an invoice.
+pub(super) const ANY: &str = "";
+pub(super) const OF_DUES: &str = ":dues";
+
 /// The months and sites that a report covers, with the records that it needs.
 pub(super) struct Period<'s> {
     pub(super) state: &'s dyn StateRead,
@@ -201,8 +205,10 @@ impl<'s> Period<'s> {
         Opening::closed(self.state, self.carried.into_inner())
     }
 
-    pub(super) fn invoice(&self, id: &str) -> Result<Invoice, Refusal> {
-        self.invoices.find(self.state, id)
+    /// An invoice that an entry is about.
+    pub(super) fn invoice(&self, id: &str) -> Invoice {
+        let found = self.invoices.find(self.state, id);
+        found.expect("an invoice is never removed")
     }
 
     /// The memberships as they were at the last month's end.
@@ -261,16 +267,16 @@ impl<'s> Period<'s> {
     }
 
     /// The journal up to the height, and to the last month's end. Before the first month, it may have
-    /// only the entries of unsettled invoices.
-    pub(super) fn journal(&self) -> impl Iterator<Item = JournalEntry> {
+    /// only the entries of unsettled invoices. Entries that do not contain `text` may be left out.
+    pub(super) fn journal(&self, text: &'static str) -> impl Iterator<Item = JournalEntry> {
         self.opening
-            .journal(self.state)
+            .journal(self.state, text)
             .take_while(|one| one.height <= self.request.height && one.time_ms < self.span_ms.end)
     }
 
     /// [`Self::journal`], preceded by one entry that sums up everything it omits.
     pub(super) fn whole_journal(&self) -> impl Iterator<Item = JournalEntry> {
-        std::iter::once(self.opening.carried_over()).chain(self.journal())
+        std::iter::once(self.opening.carried_over()).chain(self.journal(ANY))
     }
 
     /// The log up to the height. Before the first month, it may have only the rows that still matter.
@@ -306,7 +312,7 @@ impl<'s> Period<'s> {
         let in_group = |id: &str| group.is_empty() || self.member(id).is_some();
         if site_id.is_empty() && group.is_empty() {
             true
-        } else if let Ok(invoice) = self.invoice(&entry.reference) {
+        } else if let Some(invoice) = self.invoices.find(self.state, &entry.reference) {
             (site_id.is_empty() || *site_id == invoice.debtor.site_id)
                 && in_group(&invoice.debtor.member_id)
         } else {

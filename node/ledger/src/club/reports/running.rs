@@ -127,6 +127,9 @@ impl Running {
 
     /// Adds the entries made since. Returns `None` if the report's columns or days have changed.
     fn extended(self, state: &dyn StateRead, site_id: &SiteId) -> Option<Self> {
+        if self.height == tables::meta(state).height {
+            return Some(self);
+        }
         let mut next = Self::read(state, site_id, self.from, Some(self.opening))?;
         for (month, before) in &self.by_month {
             add(next.by_month.get_mut(month)?, before);

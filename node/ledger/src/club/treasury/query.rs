@@ -98,6 +98,13 @@ fn indexed(state: &dyn StateRead, site_id: &SiteId, group: &str, after: &str) ->
 
 fn between(state: &dyn StateRead, request: &GetBooksRequest) -> Result<Page<BookLine>, Refusal> {
     ids::day("from_on", &request.from_on)?;
+    if !request.line_id.is_empty() {
+        let path = format!("{}/{}", request.from_on, request.line_id);
+        return Ok(Page {
+            rows: Vec::from_iter(tables::read(state, &key(LINES, &request.site_id, &path))),
+            next: String::new(),
+        });
+    }
     ids::day("to_on", &request.to_on)?;
     let (table, after) = (
         key(LINES, &request.site_id, ""),

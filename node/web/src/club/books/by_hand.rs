@@ -52,7 +52,7 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     admin.require(Permission::Cash)?;
     let (books, today) = (&Books::of(&admin).await?, admin.today().to_string());
     let (decider, is_out) = (
-        Decider::of(books, &today).await?,
+        Decider::for_fields(books).await?,
         admin.params.text("money") == OUT,
     );
     let like = BookLine {
@@ -68,7 +68,7 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         (form::text(&t!("books-what-for"), "text"))
         (form::note(&if is_out { t!("books-paid-to") } else { t!("books-received-from") }, "party"))
         (decider.fields().whole(1, &like, &t!("books-decide-later")))
-        (decider.fields().members())
+        (decider.fields().members_on_demand(&admin))
     };
     let form = Form::new::<BooksAdd>(&books.path(""), json!({}))
         .to(format!("/desk/do/add-line?site={}", admin.site_id))

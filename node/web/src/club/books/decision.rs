@@ -14,7 +14,11 @@ use dctrl_proto::{
 use dctrl_ui::{components::form, features::books, features::dues, format::date};
 use maud::{Markup, html};
 
-use crate::{admin::people::People, club::upload, common::posted_form::PostedForm};
+use crate::{
+    admin::{Admin, people::People},
+    club::upload,
+    common::posted_form::PostedForm,
+};
 
 /// These begin the names of a transfer's fields. Its number follows, and for further parts a dot
 /// and a count.
@@ -118,6 +122,14 @@ impl Fields<'_> {
                 @for (_, name) in self.people.options() { option value=(name) {} }
                 @for one in former { option value=(self.people.names.with_id(&one.id)) {} }
             }
+        }
+    }
+
+    /// Like [`Self::members`], for a page that the browser can ask for again if the list is long.
+    pub(in crate::club) fn members_on_demand(&self, admin: &Admin) -> Markup {
+        match admin.lists_everybody(self.people) {
+            true => self.members(),
+            false => html! { datalist id="payers" data-later {} },
         }
     }
 

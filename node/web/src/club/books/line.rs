@@ -65,6 +65,17 @@ impl<'a> Decider<'a> {
         })
     }
 
+    /// One that serves only for its [`Self::fields`], and so reads neither lines nor members.
+    pub(super) async fn for_fields(books: &'a Books<'a>) -> Result<Self, Refusal> {
+        let (admin, site_id) = (books.admin, &books.club.site_id);
+        let debits = admin.bank_overview(site_id.clone()).await?.debits;
+        Ok(Self {
+            books,
+            matcher: admin.matcher_without_members(debits).await?,
+            known: transfers::Books::without_lines::<CurrentUser>(admin, site_id).await?,
+        })
+    }
+
     pub(super) fn fields(&self) -> Fields<'_> {
         Fields {
             matcher: &self.matcher,
@@ -127,13 +138,12 @@ impl<'a> Decider<'a> {
 impl Books<'_> {
     /// The line at a path such as `2027-01-31/ID`.
     pub(super) async fn find(&self, path: &str) -> Result<BookLine, Refusal> {
-        let day = path.split('/').next().and_then(Day::parse);
-        let day = day.unwrap_or(self.admin.today()).to_string();
-        let lines = self
-            .admin
-            .book_lines(&self.club.site_id, &day, &day)
-            .await?;
-        let found = lines.into_iter().find(|it| it.path() == path);
+        let found = match path.split_once('/') {
+            Some((day, id)) if Day::parse(day).is_some() => {
+                self.admin.book_line(&self.club.site_id, day, id).await?
+            }
+            _ => None,
+        };
         found.ok_or_else(|| not_found(t!("books-no-such-line")))
     }
 
@@ -242,11 +252,14 @@ async fn purpose_card(books: &Books<'_>, it: &BookLine) -> Result<Markup, Refusa
     if !books.may_edit() || it.is_sale() {
         return Ok(parts::card(&title, &html! {}, &said));
     }
-    let decider = Decider::of(books, &it.booked_on).await?;
-    let (fields, row) = (
-        decider.fields(),
-        &decider.rows(std::slice::from_ref(it), &[]).await?[0],
-    );
+    let (decider, open_row) = if it.is_open() {
+        let decider = Decider::of(books, &it.booked_on).await?;
+        let row = decider.rows(std::slice::from_ref(it), &[]).await?.pop();
+        (decider, row)
+    } else {
+        (Decider::for_fields(books).await?, None)
+    };
+    let fields = decider.fields();
     let worth = dctrl_ui::format::number::decimal(it.amount.unsigned_abs(), books.club.decimals);
     let signed = &BookLine {
         amount: sign(it),
@@ -258,7 +271,7 @@ async fn purpose_card(books: &Books<'_>, it: &BookLine) -> Result<Markup, Refusa
         }
         (fields.whole(1, signed, &t!("inputs-choose")))
         (fields.division(1, signed))
-        (fields.members())
+        (fields.members_on_demand(books.admin))
         @if it.booking.is_some() { (email_switch(EMAIL)) }
     };
     let form = books
@@ -266,8 +279,10 @@ async fn purpose_card(books: &Books<'_>, it: &BookLine) -> Result<Markup, Refusa
         .with(&inputs);
     let content = html! {
         (said)
-        @if it.is_open() && row.outcome.effect == Effect::Unclear { p class="quiet" { (fields.reason(row)) } }
-        @if it.is_open() { (books.suggestion_button(it, row)) }
+        @if let Some(row) = &open_row {
+            @if row.outcome.effect == Effect::Unclear { p class="quiet" { (fields.reason(row)) } }
+            (books.suggestion_button(it, row))
+        }
         @if books.is_closed(it) { p class="note" { (t!("books-line-is-closed")) } }
         (form.main().inline(&t!("common-save")))
     };

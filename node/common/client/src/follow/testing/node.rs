@@ -58,16 +58,18 @@ impl Shared {
         RosterChain { steps, more }
     }
 
-    /// Pages of two events each, so that tests see several.
+    /// Pages of two events each, so that tests see several. Any record of `vend.` counts as a finished sale.
     fn facts(&self, wanted: &GetFacts) -> FactsReply {
         let records = self.facts.lock().unwrap();
         let (height, events) = &*records;
         let begin = wanted.cursor.first().map_or(0, |begin| usize::from(*begin));
         let end = (begin + 2).min(events.len());
         let more = end < events.len();
+        let mut events = events[begin..end].to_vec();
+        events.retain(|it| !(wanted.skips_finished_sales && it.topic == "vend."));
         FactsReply {
             height: *height,
-            events: events[begin..end].to_vec(),
+            events,
             more,
             cursor: vec![u8::try_from(end).unwrap()],
         }

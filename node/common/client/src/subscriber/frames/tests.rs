@@ -13,6 +13,7 @@ use crate::subscriber::{Common, testing::common};
 use crate::worker::{Context, Error, Next, Running, Worker};
 
 const DEADLINE: Duration = Duration::from_secs(20);
+const SALE: &str = "a finished sale";
 
 fn says(detail: &str) -> Event {
     Event::Evidence(Evidence {
@@ -31,7 +32,7 @@ fn block(fake: &FakeFederation) {
 /// What the node reports of its state at this height.
 fn state(fake: &FakeFederation, height: u64, details: &[&str]) {
     let record = |detail: &&str| BusBody {
-        topic: "a".to_owned(),
+        topic: if *detail == SALE { "vend." } else { "a" }.to_owned(),
         height,
         event: Some(says(detail)),
         ..BusBody::default()
@@ -97,7 +98,7 @@ fn an_effect_begins_with_records_and_needs_no_frame_from_before_them() {
 #[test]
 fn an_effect_whose_node_jumps_ahead_reads_the_records_again_and_goes_on() {
     let fake = FakeFederation::start(4, |_| {});
-    state(&fake, 0, &["at first"]);
+    state(&fake, 0, &[SALE, "at first"]);
     let mut feed = feed(&fake);
     assert_eq!(read_updates(&mut feed, 1), ["at first"]);
     // It takes over the state of block 12, and never has the blocks before.
@@ -114,9 +115,13 @@ fn an_effect_whose_node_jumps_ahead_reads_the_records_again_and_goes_on() {
     while Instant::now() < early {
         assert!(feed.next(Duration::from_millis(50)).unwrap().is_none());
     }
-    state(&fake, 12, &["after the jump"]);
+    // A sale may have finished in the blocks that it has missed.
+    state(&fake, 12, &[SALE, "after the jump"]);
     block(&fake);
-    assert_eq!(read_updates(&mut feed, 2), ["after the jump", "frame 13"]);
+    assert_eq!(
+        read_updates(&mut feed, 3),
+        [SALE, "after the jump", "frame 13"]
+    );
 }
 
 #[test]

@@ -44,13 +44,15 @@ pub(crate) fn outline(state: &dyn StateRead, height: u64) -> impl Iterator<Item 
         outline.extend(state, usize::MAX);
         outline.numbers.clone()
     };
-    let numbers = match state.cache() {
+    let mut numbers = match state.cache() {
         Some((cache, _)) => cache.with(all),
         None => all(&mut Outline::default()),
     };
     // A state that is older than the cache lacks the last ones.
-    let rows = numbers
-        .into_iter()
-        .map_while(|number| tables::read(state, &key(number)));
+    while numbers
+        .pop_if(|last| state.get(&key(*last)).is_none())
+        .is_some()
+    {}
+    let rows = tables::read_all(state, numbers.into_iter().map(key));
     rows.take_while(move |row: &BusBody| row.height <= height)
 }
