@@ -69,7 +69,13 @@ impl Staging {
 
     /// Takes a current record. Returns whether the backend should be asked for news.
     pub(super) fn on_record(&mut self, body: &BusBody) -> bool {
-        self.sight.on_record(body, (self.common.seat)())
+        // Only a payment needs the seat, and there is a record for every address ever given out.
+        let is_payment = matches!(
+            body.event,
+            Some(dctrl_proto::v1::bus_body::Event::Payment(_))
+        );
+        let seat = is_payment.then(|| (self.common.seat)()).flatten();
+        self.sight.on_record(body, seat)
     }
 
     /// Puts what is unsaid on its way.

@@ -49,12 +49,11 @@ async fn start(user: CurrentUser) -> Response {
 }
 
 async fn page(admin: Admin) -> Result<Response, ErrorPage> {
-    let todos = todo::list::<CurrentUser>(&admin, Some(&admin.caller), now_ms()).await?;
+    // After a start, each of these two reads every member.
+    let todos = todo::list::<CurrentUser>(&admin, Some(&admin.caller), now_ms());
+    let (todos, people) = tokio::try_join!(todos, admin.unnamed_people())?;
     let status = admin.own_status().await?;
-    let (people, months) = (
-        admin.unnamed_people().await?,
-        income(&admin, &status).await?,
-    );
+    let months = income(&admin, &status).await?;
     let entry = |one: &todo::Todo| {
         let link = html! { @if !one.path.is_empty() { (parts::link(&one.button, &one.path)) } };
         parts::row(&one.title, &one.detail, &link)

@@ -11,6 +11,7 @@ use dctrl_ui::{
     format::date,
     text,
 };
+use futures_util::future::OptionFuture;
 use maud::html;
 
 use crate::{
@@ -56,9 +57,7 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         group: param("group"),
         height: 0,
     };
-    let mut result = admin
-        .call(request.clone(), |api, it| api.get_report(it))
-        .await;
+    let mut result = load(&admin, &request).await;
     let request = result
         .as_ref()
         .ok()
@@ -88,6 +87,18 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     @if result.is_ok() { (parts::link(&t!("common-export"), &admin.link(&[("format", "csv")]))) } };
     let subtitle = html! { (text::name_of("report", name)) ", " (date::month(&request.from)) " – " (date::month(&request.to)) };
     Ok(admin.show_below(&t!("menu-reports"), &subtitle, &buttons, &main))
+}
+
+/// Loads a report. If it lists members, their names are read meanwhile, which takes as long in a new visit.
+async fn load(admin: &Admin, request: &GetReportRequest) -> Result<Report, Refusal> {
+    let lists_members = match request.kind() {
+        ReportKind::Aging | ReportKind::Chores | ReportKind::Settlement => true,
+        ReportKind::Balances => !request.site_id.is_empty(),
+        _ => false,
+    };
+    let names = OptionFuture::from(lists_members.then(|| admin.people()));
+    let report = admin.call(request.clone(), |api, it| api.get_report(it));
+    tokio::join!(report, names).0
 }
 
 /// Replaces the ids of members, products and machines in a report's labels.

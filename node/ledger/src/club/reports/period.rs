@@ -1,7 +1,8 @@
 //! The scope of a report, and the data as of its height.
 
 use std::cell::{OnceCell, RefCell};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 use std::sync::Arc;
 
 use dctrl_proto::calendar::{Day, Zone};
@@ -251,19 +252,25 @@ impl<'s> Period<'s> {
     }
 
     /// The entries of the sites' own books that concern the site and group, up to the last month's end.
-    /// Before the first month, sums stand for most of them. Those in the club's own currency may be left
+    /// Before the first month, sums stand for most of them. Once a currency is known, its entries may be left
     /// out unless they have `text` in the name of an account.
     pub(super) fn site_entries(&self, text: &'static str) -> impl Iterator<Item = SiteEntry> {
-        let (finder, club) = (memchr::memmem::Finder::new(text), self.club.as_ref());
+        let own = self.club.iter().map(|club| club.currency.clone());
+        let known = Rc::new(RefCell::new(BTreeSet::from_iter(own)));
+        let (finder, so_far) = (memchr::memmem::Finder::new(text), Rc::clone(&known));
         let is_wanted = move |encoded: &[u8]| {
             finder.find(encoded).is_some()
-                || club.is_none_or(|club| {
-                    InCurrency::decode(encoded).is_ok_and(|it| it.currency != club.currency)
-                })
+                || !InCurrency::decode(encoded)
+                    .is_ok_and(|it| so_far.borrow().contains(&it.currency))
         };
         self.opening
             .site_entries(self.state, is_wanted)
             .filter(|entry| self.has_entry(entry))
+            .inspect(move |entry| {
+                if !known.borrow().contains(&entry.currency) {
+                    known.borrow_mut().insert(entry.currency.clone());
+                }
+            })
     }
 
     /// The journal up to the height, and to the last month's end. Before the first month, it may have

@@ -1,5 +1,7 @@
 //! Reads of a club's books.
 
+use std::collections::BTreeMap;
+
 use dctrl_proto::account::books as names;
 use dctrl_proto::books::{CASH, MAIN, asset, for_receipt};
 use dctrl_proto::v1::{
@@ -20,12 +22,29 @@ use crate::money::card_accounts;
 /// So many of a member's payments fit into one message beside a page of lines.
 const PAYMENTS_MAX: usize = 500;
 
+/// By club: how many open questions it has, and the height at which they were counted. Counting takes long
+/// after many lines were decided, because the store passes over each deleted entry of the index.
+#[derive(Default)]
+struct Questions(BTreeMap<SiteId, (u64, u32)>);
+
 /// How many open questions a club's books have, and how many claims wait for a decision.
 pub(crate) fn waiting(state: &dyn StateRead, site_id: &SiteId) -> [u32; 2] {
-    [&lines::GROUPS, &claims::GROUPS].map(|index| {
-        let found = state.scan(&index.prefix(site_id), None, PAGE_ROWS_MAX);
+    let count = |prefix: Vec<u8>| {
+        let found = state.scan(&prefix, None, PAGE_ROWS_MAX);
         found.iter().map(|_| 1).sum()
-    })
+    };
+    let questions = || count(lines::GROUPS.prefix(site_id));
+    let questions = state.cache().map_or_else(questions, |(cache, height)| {
+        cache.with(|Questions(all): &mut Questions| {
+            let known = all.get(site_id).filter(|(before, _)| {
+                (cache.changed(LINES, *before, height)).is_some_and(|keys| keys.is_empty())
+            });
+            let count = known.map_or_else(questions, |(_, count)| *count);
+            all.insert(site_id.clone(), (height, count));
+            count
+        })
+    });
+    [questions, count(claims::GROUPS.prefix(site_id))]
 }
 
 /// The club's settings, and the lines with a member's donations that an email is `about`.

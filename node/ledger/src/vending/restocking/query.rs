@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use dctrl_proto::calendar::Day;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     GetPickListRequest, Machine, MachineId, PickList, PickSlot, PickStop, Refusal, Route, Slot,
@@ -24,10 +25,9 @@ fn stop(
     slots: &AllSlots,
     product_names: &mut BTreeMap<String, String>,
     machine: Machine,
-    now_ms: u64,
+    today: Day,
     is_whole: bool,
 ) -> PickStop {
-    let today = today(state, &machine.site, now_ms);
     let lots_of = Lots::in_machine(state, &machine.id);
     let pick = |slot: Slot| {
         let lots = lots_of(&slot);
@@ -104,13 +104,16 @@ pub fn pick_list(
         0,
     );
     let (all_slots, mut product_names) = (AllSlots::of(state), BTreeMap::new());
+    let mut days = BTreeMap::new();
     for machine in ids.iter().filter_map(|id| own.remove(id)) {
+        let day = days.entry(machine.site.clone());
+        let today = *day.or_insert_with(|| today(state, &machine.site, now_ms));
         let stop = stop(
             state,
             &all_slots,
             &mut product_names,
             machine,
-            now_ms,
+            today,
             !request.machine_id.is_empty(),
         );
         slots += stop.slots.len();
