@@ -7,7 +7,7 @@ use dctrl_client::subscriber::{
     Common,
     outbox::{Ended, Outbox, Submitter},
 };
-use dctrl_proto::v1::BusBody;
+use dctrl_proto::v1::{BusBody, bus_body::Event};
 
 use super::super::{
     Board, Tip,
@@ -70,10 +70,7 @@ impl Staging {
     /// Takes a current record. Returns whether the backend should be asked for news.
     pub(super) fn on_record(&mut self, body: &BusBody) -> bool {
         // Only a payment needs the seat, and there is a record for every address ever given out.
-        let is_payment = matches!(
-            body.event,
-            Some(dctrl_proto::v1::bus_body::Event::Payment(_))
-        );
+        let is_payment = matches!(body.event, Some(Event::Payment(_)));
         let seat = is_payment.then(|| (self.common.seat)()).flatten();
         self.sight.on_record(body, seat)
     }
