@@ -34,7 +34,9 @@ pub(crate) fn waiting(state: &dyn StateRead, site_id: &SiteId) -> [u32; 2] {
         found.iter().map(|_| 1).sum()
     };
     let questions = || count(lines::GROUPS.prefix(site_id));
-    let questions = state.cache().map_or_else(questions, |(cache, height)| {
+    // While the index is being built, it gains entries although no line changes.
+    let cache = state.cache().filter(|_| lines::GROUPS.is_complete(state));
+    let questions = cache.map_or_else(questions, |(cache, height)| {
         cache.with(|Questions(all): &mut Questions| {
             let known = all.get(site_id).filter(|(before, _)| {
                 (cache.changed(LINES, *before, height)).is_some_and(|keys| keys.is_empty())
