@@ -78,12 +78,14 @@ impl Service {
                 let decryptor = asker.decryptor(snapshot, &gateway);
                 for entry in some.iter_mut() {
                     entry.view.take_if(|_| !request.with_memberships);
-                    entry.view.iter_mut().for_each(|view| decryptor.all(view));
+                    if let Some(view) = entry.view.as_deref_mut() {
+                        decryptor.all(view);
+                    }
                     entry.fobs.iter_mut().for_each(|fob| decryptor.all(fob));
                 }
                 if request.with_names {
-                    is_whole &=
-                        wish.grant(snapshot, some.iter_mut().flat_map(|it| &mut it.view))?;
+                    let views = some.iter_mut().filter_map(|it| it.view.as_deref_mut());
+                    is_whole &= wish.grant(snapshot, views)?;
                     let name =
                         |id: &MemberId| Some((id.clone(), readable_name(&decryptor, reader, id)?));
                     names.extend(some.iter().filter_map(|entry| name(&entry.id)));

@@ -42,7 +42,7 @@ pub struct DirectoryEntry {
     /// Their member id.
     pub id: MemberId,
     /// Their membership, if they are on the club's list.
-    pub view: Option<MembershipView>,
+    pub view: Option<Box<MembershipView>>,
     /// Their roles at the site, or in the federation if no site was named. `None` if they have none
     /// at the site, or no key in the federation.
     pub roles: Option<Vec<String>>,
@@ -83,7 +83,7 @@ pub fn directory(
         }
         if reads_here {
             let is_listed = state.get(&club_records::listed(site_id, &id)).is_some();
-            entry.view = is_listed.then(|| view(state, &id));
+            entry.view = is_listed.then(|| Box::new(view(state, &id)));
             entry.fobs = fobs::query::given_to(state, reader, site_id, &id);
         }
         entry.account = accounts_id

@@ -1,7 +1,10 @@
 //! The people of a site with their names, for lists and pickers.
 
 use dctrl_import::matching::name_key;
-use std::{collections::BTreeSet, sync::Arc};
+use std::{
+    collections::BTreeSet,
+    sync::{Arc, LazyLock},
+};
 
 use dctrl_api::{DirectoryChanges, DirectoryEntry};
 use dctrl_proto::v1::{
@@ -32,7 +35,7 @@ pub(crate) struct Person {
     pub(crate) id: MemberId,
     pub(crate) name: String,
     /// Has no membership if they only have a role.
-    pub(crate) view: MembershipView,
+    pub(crate) view: Arc<MembershipView>,
     pub(crate) roles: Vec<String>,
     pub(crate) fobs: Vec<Fob>,
     pub(crate) account: SiteAccount,
@@ -46,9 +49,23 @@ pub(crate) struct Person {
 }
 
 impl Person {
-    fn new(entry: DirectoryEntry, name: Option<String>) -> Self {
-        let mut view = entry.view.unwrap_or_default();
-        view.has_key |= view.membership.is_none();
+    fn new(mut entry: DirectoryEntry, name: Option<String>) -> Self {
+        /// A view is large even if it is empty, so all who have none share this one.
+        static ONLY_KEY: LazyLock<Arc<MembershipView>> = LazyLock::new(|| {
+            Arc::new(MembershipView {
+                has_key: true,
+                ..MembershipView::default()
+            })
+        });
+        let view = match entry.view {
+            Some(mut view) => {
+                view.has_key |= view.membership.is_none();
+                view.open.shrink_to_fit();
+                Arc::from(view)
+            }
+            None => Arc::<MembershipView>::clone(&ONLY_KEY),
+        };
+        entry.fobs.shrink_to_fit();
         let full_name = view.details.as_ref().map(|it| it.name.clone());
         let name = full_name.filter(|name| !name.is_empty()).or(name);
         let name = name.unwrap_or_else(|| entry.id.to_string());
@@ -242,7 +259,7 @@ impl People {
     /// Those of the club's members.
     pub(crate) fn views(&self) -> impl Iterator<Item = &MembershipView> + Clone {
         let all = self.listed.iter().chain(&self.others);
-        all.map(|one| &one.view)
+        all.map(|one| &*one.view)
             .filter(|view| view.membership.is_some())
     }
 

@@ -186,7 +186,7 @@ impl Admin {
     pub(super) async fn matcher(&self, debits: Vec<DirectDebit>) -> Result<Matcher<'_>, Refusal> {
         let people = self.people().await?;
         Ok(Matcher {
-            members: people.all().map(|one| one.view.clone()).collect(),
+            members: people.all().map(|one| (*one.view).clone()).collect(),
             ..self.matcher_without_members(debits).await?
         })
     }

@@ -367,7 +367,7 @@ fn full_export(admin: &Admin, people: &People) -> Response {
     let views = Vec::from_iter(
         people
             .all()
-            .map(|one| &one.view)
+            .map(|one| &*one.view)
             .filter(|it| it.membership.is_some())
             .cloned(),
     );

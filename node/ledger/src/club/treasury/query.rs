@@ -214,3 +214,39 @@ pub fn books(
     (reply.lines, reply.next) = (lines.rows, lines.next);
     Ok(reply)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::core::keys::{INDEX_PROGRESS, text};
+    use crate::{Cache, ChangeSet, MemoryState};
+
+    #[derive(Default)]
+    struct Node(MemoryState, Cache, u64);
+
+    impl StateRead for Node {
+        fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
+            self.0.get(key)
+        }
+
+        fn scan(&self, prefix: &[u8], after: Option<&[u8]>, n: usize) -> Vec<(Vec<u8>, Vec<u8>)> {
+            self.0.scan(prefix, after, n)
+        }
+
+        fn cache(&self) -> Option<(&Cache, u64)> {
+            Some((&self.1, self.2))
+        }
+    }
+
+    #[test]
+    fn a_question_counts_as_soon_as_the_build_of_the_index_reaches_it() {
+        let (mut node, site_id) = (Node::default(), SiteId::from("hall"));
+        assert_eq!(waiting(&node, &site_id), [0, 0]);
+        let entry = [lines::GROUPS.prefix(&site_id), b"line".to_vec()].concat();
+        let built = [entry, text(INDEX_PROGRESS, lines::GROUPS.name)];
+        (node.0).apply(&ChangeSet::from_iter(built.map(|key| (key, Some(vec![])))));
+        node.1.note(0, 1, Vec::new());
+        node.2 = 1;
+        assert_eq!(waiting(&node, &site_id), [1, 0]);
+    }
+}

@@ -120,7 +120,8 @@ impl Profile {
                 view: MembershipView {
                     has_key: view.has_key || (has_role && view.membership.is_none()),
                     ..view
-                },
+                }
+                .into(),
                 ..Person::default()
             },
             reply,

@@ -92,7 +92,7 @@ impl ClubFile {
             let person = Person {
                 name: one.name.clone(),
                 roles: one.roles.clone(),
-                ..Person::new(&one.id, guests.get(&one.id).unwrap_or(&one.view))
+                ..Person::new(&one.id, guests.get(&one.id).unwrap_or(&*one.view))
             };
             people.insert(one.id.clone(), person);
         }

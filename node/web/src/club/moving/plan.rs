@@ -155,7 +155,7 @@ impl Target {
             references: present.iter().filter_map(|one| number(&one.view)).collect(),
             free_references: present
                 .iter()
-                .map(|one| &one.view)
+                .map(|one| &*one.view)
                 .chain(file.people.iter().map(|one| &one.view))
                 .filter_map(number)
                 .max()
