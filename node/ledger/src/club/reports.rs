@@ -82,6 +82,12 @@ fn email_monthly_reports(scope: &mut Scope<'_>, site_id: &SiteId) {
     MONTH_ENDS.set(scope, site_id, Some(at_ms));
 }
 
+fn add_up(sums: &mut [i64], more: &[i64]) {
+    for (sum, more) in sums.iter_mut().zip(more) {
+        *sum = sum.saturating_add(*more);
+    }
+}
+
 /// Rows of `N` numbers, keyed by their labels.
 struct Table<const N: usize>(BTreeMap<Vec<String>, [i64; N]>);
 
@@ -97,10 +103,7 @@ impl<const N: usize> Table<N> {
     }
 
     fn add(&mut self, labels: &[&str], more: [i64; N]) {
-        self.row(labels)
-            .iter_mut()
-            .zip(more)
-            .for_each(|(sum, one)| *sum = sum.saturating_add(one));
+        add_up(self.row(labels), &more);
     }
 
     fn without_zeros(mut self) -> Self {

@@ -47,8 +47,9 @@ struct Stored {
 }
 
 /// Who owes which club, in what currency. A member's invoices share it.
-#[derive(Default, PartialEq)]
 pub(super) struct Debtor {
+    /// Counts from 0 within a report. A member who is read again gets another number.
+    pub(super) number: usize,
     pub(super) site_id: SiteId,
     pub(super) member_id: MemberId,
     pub(super) currency: String,
@@ -62,6 +63,7 @@ type Known = std::collections::HashMap<Box<str>, Invoice>;
 
 pub(super) struct Invoices {
     ahead: Cell<usize>,
+    debtors: Cell<usize>,
     known: RefCell<Known>,
 }
 
@@ -70,6 +72,7 @@ impl Invoices {
     pub(super) fn new(months: usize) -> Self {
         Self {
             ahead: Cell::new(AHEAD_MAX.min(months + 1)),
+            debtors: Cell::new(0),
             known: RefCell::default(),
         }
     }
@@ -85,18 +88,25 @@ impl Invoices {
             self.ahead.update(|ahead| ahead / 2);
             known.clear();
         }
-        let mut last = Rc::<Debtor>::default();
+        let mut last: Option<Rc<Debtor>> = None;
         for it in found {
-            let debtor = Debtor {
-                site_id: it.site_id.into(),
-                member_id: it.member_id.into(),
-                currency: it.currency,
-            };
-            if *last != debtor {
-                last = Rc::new(debtor);
-            }
+            last.take_if(|last| {
+                (
+                    last.site_id.as_str(),
+                    last.member_id.as_str(),
+                    &last.currency,
+                ) != (&it.site_id, &it.member_id, &it.currency)
+            });
+            let debtor = last.get_or_insert_with(|| {
+                Rc::new(Debtor {
+                    number: self.debtors.replace(self.debtors.get() + 1),
+                    site_id: it.site_id.into(),
+                    member_id: it.member_id.into(),
+                    currency: it.currency,
+                })
+            });
             let invoice = Invoice {
-                debtor: Rc::clone(&last),
+                debtor: Rc::clone(debtor),
                 amount: it.amount,
                 sats: Sats(it.sats),
                 due_on: dues::day(&it.due_on),

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use super::opening::{Opening, usual_months};
 use super::period::Period;
-use super::{log, make};
+use super::{add_up, log, make};
 use crate::StateRead;
 use crate::core::tables;
 use crate::identity::club_records;
@@ -52,12 +52,6 @@ pub(super) fn report(state: &dyn StateRead, request: GetReportRequest) -> Result
         })
     });
     kept.map_or_else(|| make(&Period::read(state, request, None)?), Ok)
-}
-
-fn add(sums: &mut [i64], more: &[i64]) {
-    for (sum, more) in sums.iter_mut().zip(more) {
-        *sum = sum.saturating_add(*more);
-    }
 }
 
 impl Incomes {
@@ -132,7 +126,7 @@ impl Running {
         }
         let mut next = Self::read(state, site_id, self.from, Some(self.opening))?;
         for (month, before) in &self.by_month {
-            add(next.by_month.get_mut(month)?, before);
+            add_up(next.by_month.get_mut(month)?, before);
         }
         (next.form == self.form).then_some(next)
     }
@@ -151,8 +145,8 @@ impl Running {
         let mut report = make(&period).ok()?;
         for row in &mut report.rows {
             if let Some(sums) = self.by_month.get(&row.labels.concat()) {
-                add(&mut row.numbers, sums);
-                add(&mut report.totals, sums);
+                add_up(&mut row.numbers, sums);
+                add_up(&mut report.totals, sums);
             }
         }
         Some(report)
