@@ -96,12 +96,12 @@ fn doubt(entry: &Entry) -> Skipped {
 }
 
 impl Directory {
-    pub(super) fn of(present: &[MembershipView]) -> Self {
+    pub(super) fn of<'v>(present: impl IntoIterator<Item = &'v MembershipView>) -> Self {
         let mut directory = Self::default();
-        for view in present.iter().cloned() {
+        for view in present {
             directory.add(Entry {
-                membership: view.membership.unwrap_or_default(),
-                details: view.details.unwrap_or_default(),
+                membership: view.membership.clone().unwrap_or_default(),
+                details: view.details.clone().unwrap_or_default(),
                 line: None,
             });
         }

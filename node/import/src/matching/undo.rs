@@ -90,7 +90,7 @@ pub fn imports<'v>(present: impl IntoIterator<Item = &'v MembershipView>) -> Vec
 
 /// Those whom an import has added and who have closed invoices, which may be paid or free.
 #[must_use]
-pub fn with_closed_invoices(present: &[MembershipView], import_ms: u64) -> Vec<MemberId> {
+pub fn with_closed_invoices(present: &[&MembershipView], import_ms: u64) -> Vec<MemberId> {
     let all = present.iter().filter_map(|view| view.membership.as_ref());
     all.filter(|one| {
         one.last_import
@@ -107,7 +107,7 @@ pub struct Records<'a> {
     /// The club.
     pub club: &'a Club,
     /// All its memberships, with details.
-    pub present: &'a [MembershipView],
+    pub present: &'a [&'a MembershipView],
     /// The fobs that its site has given out.
     pub fobs: &'a [Fob],
     /// The balances at its site.
@@ -145,7 +145,7 @@ pub fn plan(records: &Records<'_>, import_ms: u64) -> Vec<(Outcome, Option<Rever
     let paid = invoices.filter(|it| it.paid_sats > Sats::ZERO || it.transferred_amount > 0);
     let mut undo = Undo {
         club: records.club,
-        directory: Directory::of(records.present),
+        directory: Directory::of(records.present.iter().copied()),
         fobs: BTreeMap::new(),
         accounts: records
             .accounts
@@ -157,7 +157,7 @@ pub fn plan(records: &Records<'_>, import_ms: u64) -> Vec<(Outcome, Option<Rever
     for fob in records.fobs.iter().filter(|fob| !fob.revoked) {
         undo.fobs.entry(&fob.member_id).or_default().push(fob);
     }
-    let marked = records.present.iter().filter_map(|view| {
+    let marked = records.present.iter().filter_map(|&view| {
         let mark = mark(view).filter(|mark| mark.import_ms == import_ms)?;
         Some((
             view,

@@ -18,7 +18,11 @@ const GUARDIAN_FIELDS: usize = 3;
 
 /// Writes the members as CSV for a spreadsheet.
 #[must_use]
-pub fn export(all: &[MembershipView], own: &[MemberField], separator: u8) -> String {
+pub fn export<'v>(
+    all: impl IntoIterator<Item = &'v MembershipView>,
+    own: &[MemberField],
+    separator: u8,
+) -> String {
     let headings: Vec<&str> = HEADINGS
         .split(' ')
         .chain(own.iter().map(|it| &*it.label))
@@ -29,7 +33,7 @@ pub fn export(all: &[MembershipView], own: &[MemberField], separator: u8) -> Str
     }
     .table(
         &headings,
-        all.iter()
+        all.into_iter()
             .filter(|view| !view.is_blank())
             .map(|view| row(view, own)),
     )

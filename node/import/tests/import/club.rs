@@ -99,7 +99,7 @@ impl Lab {
     pub(crate) fn undo(&mut self) -> Vec<Outcome> {
         let records = Records {
             club: &club(),
-            present: &self.present,
+            present: &Vec::from_iter(&self.present),
             fobs: &self.fobs,
             accounts: &self.accounts,
             invoices: &[],

@@ -263,11 +263,15 @@ impl People {
             .filter(|view| view.membership.is_some())
     }
 
-    /// Copies of them, in the order of their ids.
-    pub(crate) fn copy_views(&self) -> Vec<MembershipView> {
+    /// The same in the order of their ids.
+    pub(crate) fn views_by_id(&self) -> Vec<&MembershipView> {
         let mut all = Vec::from_iter(self.views());
         all.sort_by_key(|view| view.membership.as_ref().map(|one| &one.member_id));
-        all.into_iter().cloned().collect()
+        all
+    }
+
+    pub(crate) fn copy_views(&self) -> Vec<MembershipView> {
+        self.views_by_id().into_iter().cloned().collect()
     }
 
     pub(super) fn size(&self) -> usize {

@@ -30,6 +30,7 @@ use crate::{
         Admin,
         listing::{Listing, chips},
         parts::{self, Tone},
+        people::People,
     },
     common::{
         error::{ErrorPage, invalid},
@@ -90,8 +91,8 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
 }
 
 /// All of the club, with their details.
-pub(super) async fn present(admin: &Admin) -> Result<Vec<MembershipView>, Refusal> {
-    let present = admin.people().await?.copy_views();
+pub(super) fn present(people: &People) -> Result<Vec<&MembershipView>, Refusal> {
+    let present = people.views_by_id();
     if let Some(view) = present.iter().find(|view| !view.withheld.is_empty()) {
         return Err(invalid(dctrl_ui::text::recorded(&view.withheld)));
     }
@@ -105,7 +106,8 @@ async fn rows(admin: &Admin, bytes: &[u8], params: &QueryParams) -> Result<Revie
     let options = upload::options(admin, params, &members::fields());
     let mut list = members::read_with(bytes, &options, &club.fields)
         .map_err(|error| upload::explain(&error))?;
-    let present = present(admin).await?;
+    let people = admin.people().await?;
+    let present = Vec::from_iter(present(&people)?.into_iter().cloned());
     let (mut extras, mut notes) = (Extras::default(), std::mem::take(&mut list.notes));
     if list.rows.iter().any(|row| !row.fob.is_empty()) {
         if let Some(key) = fob_key::find(admin).await {

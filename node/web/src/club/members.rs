@@ -364,14 +364,11 @@ async fn add(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
 
 /// All members with their details, as a file that can be imported again.
 fn full_export(admin: &Admin, people: &People) -> Response {
-    let views = Vec::from_iter(
-        people
-            .all()
-            .map(|one| &*one.view)
-            .filter(|it| it.membership.is_some())
-            .cloned(),
-    );
+    let views = people
+        .all()
+        .map(|one| &*one.view)
+        .filter(|it| it.membership.is_some());
     let file =
-        dctrl_import::members::export(&views, admin.club().map_or(&[], |it| &it.fields), b',');
+        dctrl_import::members::export(views, admin.club().map_or(&[], |it| &it.fields), b',');
     download("members.csv", "text/csv; charset=utf-8", file)
 }

@@ -27,7 +27,7 @@ register! { member("/desk/do/undo-import", composed(run)); }
 
 async fn rows(
     admin: &Admin,
-    present: &[MembershipView],
+    present: &[&MembershipView],
     import_ms: u64,
 ) -> Result<Vec<(Outcome, Option<Reversal>)>, Refusal> {
     let (mut invoices, mut accounts) = (Vec::new(), Vec::new());
@@ -54,16 +54,14 @@ async fn rows(
 /// The last import, with those whom an undo would leave alone. Empty if there is none.
 pub(super) async fn card(admin: &Admin) -> Result<Markup, Refusal> {
     admin.require(Permission::People)?;
-    let Some(import) = undo::imports(admin.people().await?.views())
-        .first()
-        .copied()
-    else {
+    let people = admin.people().await?;
+    let Some(import) = undo::imports(people.views()).first().copied() else {
         return Ok(html! {});
     };
     let is_checked =
         import.added + import.changed <= CHECKED_MAX || admin.params.text("undo") == "check";
     let rows = match is_checked {
-        true => rows(admin, &present(admin).await?, import.import_ms).await?,
+        true => rows(admin, &present(&people)?, import.import_ms).await?,
         false => Vec::new(),
     };
     let form = admin
@@ -93,9 +91,10 @@ pub(super) async fn card(admin: &Admin) -> Result<Markup, Refusal> {
 
 async fn run(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     admin.require(Permission::People)?;
-    let present = present(&admin).await?;
+    let people = admin.people().await?;
+    let present = present(&people)?;
     // A second click must not undo the import before it.
-    let import = undo::imports(&present).first().copied();
+    let import = undo::imports(people.views()).first().copied();
     let import = import.filter(|it| it.import_ms.to_string() == posted.text("import"));
     let import = import.ok_or_else(|| invalid(t!("undo-nothing")))?;
     let custodians = admin.club_reply(&admin.site_id).await?.keepers;

@@ -15,4 +15,5 @@ pub(crate) mod query;
 pub(crate) mod records;
 pub(crate) mod response;
 pub(crate) mod service;
+pub(crate) mod stream;
 pub(crate) mod time;

@@ -1,7 +1,8 @@
 //! The file in which a club moves. It is JSON, with the records as the API shows them.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, sync::Arc};
 
+use axum::body::Body;
 use dctrl_host::{clock::now_ms, settings::spelling};
 use dctrl_proto::{
     site::Permission,
@@ -12,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     admin::Admin,
     club::{admin_fobs, fob_key},
-    common::error::invalid,
+    common::{error::invalid, stream::written},
 };
 
 const FORMAT: &str = "dctrl-club/1";
@@ -70,8 +71,8 @@ async fn guest(admin: &Admin, id: &MemberId) -> MembershipView {
 }
 
 impl ClubFile {
-    /// Writes the admin's present club. It borrows the members' records, which are large.
-    pub(super) async fn write(admin: &Admin) -> Result<String, Refusal> {
+    /// Writes the admin's present club. It shares the members' records, which are large.
+    pub(super) async fn write(admin: &Admin) -> Result<Body, Refusal> {
         admin.require(Permission::Manage)?;
         let listed = admin.people().await?;
         let listed = Vec::from_iter(listed.all());
@@ -82,17 +83,20 @@ impl ClubFile {
             }
             // The club's list has only those with a membership.
             if one.view.membership.is_none() {
-                guests.insert(&one.id, guest(admin, &one.id).await);
+                guests.insert(&one.id, Arc::new(guest(admin, &one.id).await));
             }
         }
-        let no_view = MembershipView::default();
-        let unlisted = |id: &MemberId| Person::new(id, &no_view);
+        let no_view = Arc::<MembershipView>::default();
+        let unlisted = |id: &MemberId| Person::new(id, Arc::clone(&no_view));
         let mut people = BTreeMap::new();
         for one in listed {
             let person = Person {
                 name: one.name.clone(),
                 roles: one.roles.clone(),
-                ..Person::new(&one.id, guests.get(&one.id).unwrap_or(&*one.view))
+                ..Person::new(
+                    &one.id,
+                    Arc::clone(guests.get(&one.id).unwrap_or(&one.view)),
+                )
             };
             people.insert(one.id.clone(), person);
         }
@@ -135,7 +139,7 @@ impl ClubFile {
                 .map(|key| hex::encode(key.seed())),
             people: people.into_values().collect(),
         };
-        Ok(serde_json::to_string(&file).unwrap_or_default())
+        Ok(written(move |out| Ok(serde_json::to_writer(out, &file)?)))
     }
 
     pub(super) fn read(bytes: &[u8]) -> Result<Self, Refusal> {

@@ -40,6 +40,7 @@ pub(super) async fn run(context: &mut Context, args: UndoArgs) -> Result<(), Fai
         return Err(Failure::usage("import.none", "there is no import to undo"));
     };
     let mut invoices = Vec::new();
+    let present = Vec::from_iter(&present);
     for id in undo::with_closed_invoices(&present, import.import_ms) {
         invoices.extend(clubs::membership(context, &id, false).await?.invoices);
     }
