@@ -203,19 +203,13 @@ impl Club {
                 .await?
                 .ok()
         };
-        let has = async |words: &str| {
-            until(STEP_LIMIT, words, async || {
-                Ok(run("vault list").await?.contains(words).then_some(()))
-            })
-            .await
+        let shared_copy = async || {
+            let list = run("vault list").await?;
+            let path = list.split_whitespace().find(|it| it.starts_with("shared/"));
+            run(&format!("vault get {}", path.context("no copy")?)).await
         };
         until(STEP_LIMIT, "the copy of both secrets", async || {
-            let copy = run("vault list")
-                .await?
-                .split_whitespace()
-                .find(|it| it.starts_with("shared/"))
-                .map(str::to_owned);
-            let copy = run(&format!("vault get {}", copy.context("no copy")?)).await?;
+            let copy = shared_copy().await?;
             Ok((copy.contains("club/sso/") && copy.contains("club/chat/")).then_some(()))
         })
         .await?;
@@ -224,7 +218,11 @@ impl Club {
             run("take-over --yes").await.map(Some)
         })
         .await?;
-        has("club/sso/alpha/").await?;
+        // The copy is cleared last. Killed before that, the node would adopt it again and restart.
+        until(STEP_LIMIT, "the adoption of the secrets", async || {
+            Ok((!shared_copy().await?.contains("club/sso/")).then_some(()))
+        })
+        .await?;
         self.stage.kill_node(1);
         let [lost, own] = [0, 1].map(|node| {
             self.stage
