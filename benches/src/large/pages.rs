@@ -29,11 +29,12 @@ const REPORT_KINDS: [&str; 10] = [
     "settlement",
 ];
 /// Pages that go through all members or show all machines, with any query.
-const COVER_ALL: [&str; 6] = [
+const COVER_ALL: [&str; 7] = [
     "/desk/books/donations",
     "/desk/books?sort=*",
     "/desk/import?undo=check",
     "/desk/stock",
+    "/desk/voters",
     MEMBER_DATA,
     "/shop",
 ];

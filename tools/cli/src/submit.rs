@@ -6,6 +6,7 @@
 //! bits), and the expiry is counted from there: the same id and the same
 //! arguments always make the same action.
 
+pub(crate) mod memberships;
 pub(crate) mod rows;
 
 use std::cell::Cell;

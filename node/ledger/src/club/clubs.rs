@@ -5,6 +5,7 @@ mod actions {
     pub(super) mod apply;
     pub(super) mod end;
     pub(super) mod enrol;
+    pub(super) mod enrol_many;
     pub(super) mod import;
     pub(super) mod page;
     pub(super) mod request;
@@ -77,6 +78,7 @@ pub(crate) static FEATURE: Feature = Feature {
         MembershipImport,
         MembershipRequest,
         MembershipSet,
+        MembershipSetMany,
         OfferAccept
     ],
     records: &[records::CLUBS, records::MEMBERSHIPS],

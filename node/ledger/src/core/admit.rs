@@ -18,10 +18,9 @@ use crate::core::scope::{Change, Scope};
 use crate::core::{budget, keys, protocol_version, receipts};
 use crate::{OneByOne, Signatures, StateRead};
 
-/// An action gets a full dry run if its guard's work or its payload's size exceeds these limits.
+/// An action gets a full dry run if its guard does more work than this, or if its payload is long.
 /// Doing that for every action would double the cost of ordinary ones.
 const SMALL_WORK: u64 = 100;
-const SMALL_PAYLOAD_BYTES: usize = 8 << 10;
 
 /// The work of an ordinary action, such as storing and emitting 16 KiB. No [`Allowance`] counts it.
 const FREE_WORK: u64 = 1_000;
@@ -177,7 +176,7 @@ fn measure(
     let start = scope.work();
     let guarded = scope.dry_run(limits, |scope| kind.guard(&scope.view(), caller, payload));
     let work = scope.work() - start;
-    let is_small = work <= SMALL_WORK && payload.len() <= SMALL_PAYLOAD_BYTES;
+    let is_small = work <= SMALL_WORK && payload.len() <= kind.ordinary_bytes_max;
     if is_small || guarded != Ok(Ok(())) {
         return (guarded, work);
     }

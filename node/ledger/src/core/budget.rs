@@ -153,11 +153,12 @@ impl Budget {
         }
     }
 
-    /// Whether another action of this account may start.
-    pub(crate) fn has_room(&self, account: &Account) -> bool {
+    /// How much more this account may do. With 0, no further action of theirs may start.
+    pub(crate) fn left(&self, account: &Account) -> u64 {
         let group = account.0 as usize;
         let own = self.signers.get(account).copied().unwrap_or(0);
-        self.work[group] < GROUP_WORK && own < self.shares[group]
+        let of_group = GROUP_WORK.saturating_sub(self.work[group]);
+        of_group.min(self.shares[group].saturating_sub(own))
     }
 
     pub(crate) fn charge(&mut self, account: Account, work: u64) {

@@ -259,10 +259,11 @@ fn transaction(scope: &mut Scope<'_>, envelope: &Envelope, budget: Option<&mut B
         return Ended::Now(carry_out(scope, envelope, &caller));
     };
     let account = Account::new(scope, caller.principal.clone(), envelope);
-    if !budget.has_room(&account) {
+    let (before, left) = (scope.work(), budget.left(&account));
+    if left == 0 {
         return Ended::Deferred;
     }
-    let before = scope.work();
+    scope.end_share_at(before + left);
     scope.charge(budget::envelope_work(envelope));
     let receipt = carry_out(scope, envelope, &caller);
     budget.charge(account, scope.work() - before);

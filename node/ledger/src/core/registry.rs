@@ -24,6 +24,9 @@ pub(crate) trait Action: Payload {
     /// A second permission whose holders get as far as the guard, from protocol version 2 on.
     const ALSO_WITH: Option<Permission> = None;
 
+    /// A node tries out an action with a longer payload in full before it admits it.
+    const ORDINARY_BYTES_MAX: usize = 8 << 10;
+
     /// Validates the input without reading the state.
     fn check(&self) -> Result<(), Refusal>;
 
@@ -44,6 +47,7 @@ pub(crate) trait Action: Payload {
 pub(crate) struct ActionKind {
     pub(crate) description: &'static Description,
     pub(crate) readers: fn(&[u8], &dyn StateRead, &Principal) -> Option<ActionTexts>,
+    pub(crate) ordinary_bytes_max: usize,
     also_with: Option<Permission>,
     check: fn(&[u8], u32) -> Result<(), Refusal>,
     guard: fn(&View<'_>, &Caller, &[u8]) -> Result<(), Refusal>,
@@ -55,6 +59,7 @@ pub(crate) const fn action<A: Action>() -> ActionKind {
     ActionKind {
         description: A::ACTION,
         readers: |payload, state, signer| A::decode(payload).ok()?.readers(state, signer),
+        ordinary_bytes_max: A::ORDINARY_BYTES_MAX,
         also_with: A::ALSO_WITH,
         check: |payload, protocol_version| parse::<A>(payload, protocol_version).map(drop),
         guard: guard::<A>,

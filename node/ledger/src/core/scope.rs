@@ -36,6 +36,8 @@ pub(crate) struct Scope<'s> {
     outputs: Vec<Vec<u8>>,
     next_roster: Option<NodeRoster>,
     meter: Rc<Meter>,
+    /// The work at which the signer of the current action has used up their share of the block.
+    share_end: u64,
     /// `None` unless a block is being applied.
     steps: Option<&'s mut Steps>,
 }
@@ -130,6 +132,7 @@ impl<'s> Scope<'s> {
             outputs: Vec::new(),
             next_roster: None,
             meter: Rc::default(),
+            share_end: u64::MAX,
             steps: None,
         }
     }
@@ -160,6 +163,15 @@ impl<'s> Scope<'s> {
     /// Units of work that have been done so far.
     pub(crate) fn work(&self) -> u64 {
         self.meter.used()
+    }
+
+    pub(crate) fn end_share_at(&mut self, work: u64) {
+        self.share_end = work;
+    }
+
+    /// Whether the block would still start another action of the current signer.
+    pub(crate) fn has_share_left(&self) -> bool {
+        self.work() < self.share_end
     }
 
     /// Counts work other than reading, writing and emitting.

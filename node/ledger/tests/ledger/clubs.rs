@@ -3,6 +3,7 @@
 mod any_order;
 mod assisting;
 pub(crate) mod bank;
+mod batches;
 mod books;
 mod cards;
 mod changes;

@@ -314,6 +314,28 @@ fn the_first_day_to_bill_holds_for_a_list_without_days_of_joining() {
 }
 
 #[test]
+fn a_row_that_the_ledger_refuses_does_not_stop_the_rest_of_a_long_list() {
+    let federation = start_club();
+    let operator = federation.operator();
+    // The importer cannot know that somebody outside the club has the id that row 70 would get.
+    federation.add_member("alpha-70", "Stranger");
+    let rows =
+        String::from_iter((1..=150).map(|at| format!("Member {at};m{at}@example.org;crew\n")));
+    federation.write("list.csv", format!("Name;Mail;Groups\n{rows}"));
+    let result = operator
+        .try_cli("--json members import alpha ./list.csv")
+        .json();
+    let rows = result["rows"].as_array().unwrap().iter();
+    let failed = Vec::from_iter(
+        rows.filter(|row| row["does"] != "add")
+            .map(|row| &row["line"]),
+    );
+    assert_eq!(failed, [71], "{result}");
+    let exported = operator.cli("members export alpha").stdout;
+    assert_eq!(exported.matches("crew").count(), 149, "{exported}");
+}
+
+#[test]
 fn a_column_of_ids_takes_in_those_who_are_no_other_clubs() {
     let federation = start_club();
     let operator = federation.operator();

@@ -164,6 +164,10 @@ async fn take_dora_in(club: &mut Club) -> Result<String> {
             json!({"member_id": "dora", "site_id": "alpha", "terms": {"plan_id": "free", "groups": ["some"]}}),
         ),
         (
+            "membership.set_many",
+            json!({"site_id": "alpha", "memberships": [{"member_id": "fritz", "site_id": "alpha", "terms": {"plan_id": "free", "groups": ["some"]}}]}),
+        ),
+        (
             "membership.import",
             json!({"standing": "Active", "membership": {"member_id": "erik", "site_id": "alpha", "terms": {"plan_id": "free", "groups": ["some"]}}}),
         ),

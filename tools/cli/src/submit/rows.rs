@@ -14,7 +14,7 @@ use crate::{context::Context, failure::Failure};
 
 /// Actions that are on their way at once. More might exceed a signer's share of a block, and those
 /// that are deferred lose their place in the order. A purchase also has to wait for such a block.
-const WINDOW: usize = 16;
+pub(super) const WINDOW: usize = 16;
 /// The most bytes of actions that follow the first in one request.
 const FOLLOWING_BYTES_MAX: usize = 128 << 10;
 
@@ -210,12 +210,15 @@ fn note(outcome: &mut Outcome, failure: Failure) -> Result<(), Failure> {
             (outcome.effect, outcome.description) = (Effect::Cannot, refusal.message);
             Ok(())
         }
-        failure => {
-            eprintln!(
-                "stopped at line {}; run it again, and no row counts twice",
-                outcome.line
-            );
-            Err(failure)
-        }
+        failure => Err(stopped(outcome, failure)),
     }
+}
+
+/// Says at which row a failure has ended the import.
+pub(super) fn stopped(outcome: &Outcome, failure: Failure) -> Failure {
+    eprintln!(
+        "stopped at line {}; run it again, and no row counts twice",
+        outcome.line
+    );
+    failure
 }

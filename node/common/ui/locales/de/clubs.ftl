@@ -197,12 +197,15 @@ action-membership-import = Mitglied aus einem anderen Verbund importieren
     .done = Das Mitglied ist importiert.
 action-membership-set = Mitgliedschaft speichern
     .done = Die Mitgliedschaft von { $member_id } ist gespeichert.
+action-membership-set-many = Mehrere Mitgliedschaften speichern
+    .done = Die Mitgliedschaften sind gespeichert, soweit das in einer Aktion möglich war.
 action-offer-accept = Angebot annehmen
     .done = Du hast das Angebot angenommen.
 action-club-invoicing = Rechnungsangaben ändern
     .done = Gespeichert. Neue Rechnungen tragen diese Angaben.
 action-club-page = Öffentliche Seite speichern
     .done = Öffentliche Seite gespeichert.
+summary-membership-set-many = Mehrere Mitglieder in einen Verein aufnehmen oder ihre Bedingungen ändern.
 summary-membership-import = Ein Mitglied aufnehmen, das der Verein aus einem anderen Verbund mitgebracht hat.
 
 ## Form labels
@@ -304,7 +307,9 @@ refusal-membership-ended = Die Mitgliedschaft ist schon beendet.
 refusal-membership-family = Für so viele andere kann ein Mitglied nicht zahlen.
 refusal-membership-fixed = Das Eintrittsdatum steht fest und lässt sich nicht mehr ändern.
 refusal-membership-import = Diese Mitgliedschaft lässt sich so nicht importieren: Eine Angabe, ein Datum oder eine offene Rechnung ist ungültig, oder ein Guthaben lautet auf Bitcoin.
+refusal-membership-many = Gib 1 bis 100 Mitgliedschaften an, alle im selben Verein.
 refusal-membership-mistake = Die Person hat seit dem Import gezahlt, sich angemeldet oder wurde geändert. Trage stattdessen eine Kündigung ein.
+refusal-membership-needs-consent = Diese Person muss erst zustimmen. Biete ihr die Mitgliedschaft einzeln an.
 refusal-membership-notice = Eine Kündigung kann nur zurücknehmen, wer sie ausgesprochen hat.
 refusal-membership-payer = Die Beiträge einer Familie laufen über das Mitglied, das für sie zahlt. Das muss ein anderes Mitglied des Vereins mit eigener Beitragsart sein.
 refusal-membership-released = Ein Beschluss hat diese Mitgliedschaft beendet.

@@ -190,6 +190,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("membership.pause", RUN_A_SITE),
     ("membership.request", &[&[Node]]),
     ("membership.set", RUN_A_SITE),
+    ("membership.set_many", RUN_A_SITE),
     ("membership.wait", RUN_A_SITE),
     ("message.edit", &[MEMBERS]),
     ("message.post", &[MEMBERS]),

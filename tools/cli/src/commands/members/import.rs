@@ -24,7 +24,10 @@ use crate::{
     context::{Context, load_identity},
     failure::Failure,
     sheets::{self, SheetArgs},
-    submit::rows::{RowAction, submit_rows},
+    submit::{
+        memberships::submit_memberships,
+        rows::{RowAction, submit_rows},
+    },
 };
 
 /// Which list, for which club.
@@ -103,16 +106,16 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
                 .map(|it| sealed::seal(&set.member_id, it, &reply.keepers))
                 .transpose()
                 .map_err(Failure::Refused)?;
-            members.push(RowAction::new(row, &set));
+            members.push((row, set));
         }
         others.extend(actions.fobs.iter().map(|add| RowAction::new(row, add)));
         others.extend(actions.balance.map(|open| RowAction::new(row, &open)));
     }
     let mut rows = Vec::from_iter(&mut outcomes);
-    submit_rows(context, &mut rows, &members).await?;
+    submit_memberships(context, &mut rows, &members).await?;
     let has_changed = members
         .iter()
-        .any(|one| rows[one.row].effect != Effect::Cannot);
+        .any(|(row, _)| rows[*row].effect != Effect::Cannot);
     submit_rows(context, &mut rows, &others).await?;
     let mut notes = list.notes;
     if !list.ignored.is_empty() {
