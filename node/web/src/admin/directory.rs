@@ -21,7 +21,7 @@ use tokio::{sync::watch, task::AbortHandle};
 use super::{Admin, people::People};
 
 const LIFETIME: Duration = Duration::from_secs(60 * 60);
-/// Over all directories, at about 3 kB each. The one that was used last stays in any case.
+/// Over all directories, at about 7 kB each. The one that was used last stays in any case.
 const PEOPLE_MAX: usize = 15_000;
 const DIRECTORIES_MAX: usize = 64;
 

@@ -144,6 +144,8 @@ fn every_action_that_people_sign_has_a_form() {
         ["invitation.accept", "recovery.request", "vend.cancel"].contains(name)
             // On the pages, people join by an application or an invitation, and not by a bare key.
             || *name == "member.set"
+            // It only does what several `membership.set` do.
+            || *name == "membership.set_many"
             || ways.iter().any(|way| pages.contains(way))
     };
     let missing: Vec<_> = ACTIONS

@@ -322,9 +322,8 @@ fn a_row_that_the_ledger_refuses_does_not_stop_the_rest_of_a_long_list() {
     let rows =
         String::from_iter((1..=150).map(|at| format!("Member {at};m{at}@example.org;crew\n")));
     federation.write("list.csv", format!("Name;Mail;Groups\n{rows}"));
-    let result = operator
-        .try_cli("--json members import alpha ./list.csv")
-        .json();
+    let printed = operator.try_cli("--json members import alpha ./list.csv");
+    let result: Value = serde_json::from_str(printed.stdout.lines().next().unwrap()).unwrap();
     let rows = result["rows"].as_array().unwrap().iter();
     let failed = Vec::from_iter(
         rows.filter(|row| row["does"] != "add")

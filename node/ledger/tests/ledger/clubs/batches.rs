@@ -88,10 +88,9 @@ fn a_batch_makes_no_offer() {
 fn a_batch_needs_the_right_to_one_club_and_has_at_most_a_hundred_valid_memberships() {
     let mut club = treasury();
     let ann = set("ann", json!({}));
-    for seed in [OTTO, BOB] {
-        let refused = club.says(seed, MANY, &batch(std::slice::from_ref(&ann)));
-        assert_eq!(refused, "site.permission");
-    }
+    let alone = batch(std::slice::from_ref(&ann));
+    let refused = [OTTO, BOB].map(|seed| club.says(seed, MANY, &alone));
+    assert_eq!(refused, ["site.permission", "action.role"]);
     let elsewhere = [ann.clone(), set("cem", json!({"site_id": "yard"}))];
     for sets in [&[][..], &billed_for_a_year("m", 101), &elsewhere] {
         assert_eq!(club.says(OPERATOR, MANY, &batch(sets)), "membership.many");

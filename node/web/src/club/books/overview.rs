@@ -161,11 +161,13 @@ fn difference(books: &Books<'_>, it: &Difference) -> Markup {
 }
 
 async fn questions(books: &Books<'_>) -> Result<Markup, Refusal> {
-    let all = books
+    let mut all = books
         .admin
         .books(&books.club.site_id, BooksList::Questions)
         .await?
         .lines;
+    // The lines of one day come in the order of their ids, which are hashes.
+    all.sort_by(|one, other| (&one.booked_on, one.amount).cmp(&(&other.booked_on, other.amount)));
     let shown = &all[all.len().saturating_sub(QUESTIONS_MAX)..];
     let Some(first) = shown.first() else {
         return Ok(html! {});
