@@ -1,8 +1,8 @@
 //! A club: memberships, dues, personal data, email and reports.
 
 use dctrl_host::clock::now_ms;
-use dctrl_in_process::{Federation, snapshot};
-use dctrl_proto::calendar::Zone;
+use dctrl_in_process::{Federation, Options, snapshot};
+use dctrl_proto::{calendar::Zone, protocol_version::NEWEST};
 
 /// A time zone in which today is not the last day of a month. On that day a new member would get
 /// next month's invoice too, and the snapshots would differ.
@@ -95,4 +95,24 @@ fn a_member_gets_an_invoice_by_email_and_opts_out_of_news() {
         .submit("Get only essential mail", &[])
         .assert_shows("You get only essential mail");
     assert_eq!(browser.open(&forged).response().status, 404);
+}
+
+#[test]
+fn a_list_is_imported_in_batches_or_singly_where_the_protocol_version_has_none() {
+    for (protocol_version, action) in [(NEWEST, "membership.set_many"), (2, "membership.set")] {
+        let federation = found_club(Federation::start_with(&Options {
+            protocol_version,
+            ..Options::default()
+        }));
+        let operator = federation.operator();
+        operator.cli("key new ./keys/import.key");
+        operator.cli(&format!(
+            "key add ./keys/import.key --admin --only {action}"
+        ));
+        let rows = Vec::from_iter((0..70).map(|at| format!("Member {at},full\n")));
+        federation.write("list.csv", format!("Name,Plan\n{}", rows.concat()));
+        operator.cli("members import alpha ./list.csv --key ./keys/import.key");
+        let export = operator.cli("members export alpha").stdout;
+        assert_eq!(export.matches(",Member ").count(), rows.len(), "{export}");
+    }
 }

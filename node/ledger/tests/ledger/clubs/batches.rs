@@ -91,10 +91,14 @@ fn a_batch_needs_the_right_to_one_club_and_has_at_most_a_hundred_valid_membershi
     let alone = batch(std::slice::from_ref(&ann));
     let refused = [OTTO, BOB].map(|seed| club.says(seed, MANY, &alone));
     assert_eq!(refused, ["site.permission", "action.role"]);
-    let elsewhere = [ann.clone(), set("cem", json!({"site_id": "yard"}))];
-    for sets in [&[][..], &billed_for_a_year("m", 101), &elsewhere] {
+    for sets in [&[][..], &billed_for_a_year("m", 101)] {
         assert_eq!(club.says(OPERATOR, MANY, &batch(sets)), "membership.many");
     }
+    let elsewhere = batch(&[ann.clone(), set("cem", json!({"site_id": "yard"}))]);
+    assert_eq!(
+        club.says(OPERATOR, MANY, &elsewhere),
+        "membership.same_club"
+    );
     let mistyped = set("cem", json!({"joined_on": "yesterday"}));
     assert_ne!(club.says(OPERATOR, MANY, &batch(&[ann, mistyped])), "");
     assert!(!is_member(&club, "ann"));

@@ -31,16 +31,26 @@ impl Action for MembershipSetMany {
     const ORDINARY_BYTES_MAX: usize = ACTION_BYTES_MAX;
 
     fn check(&self) -> Result<(), Refusal> {
-        let require =
-            |holds, message| ensure(holds, || invalid("membership.many", "memberships", message));
-        require(
+        ensure(
             (1..=MEMBERSHIPS_MAX).contains(&self.memberships.len()),
-            "Give 1 to 100 memberships.",
+            || {
+                invalid(
+                    "membership.many",
+                    "memberships",
+                    "Give 1 to 100 memberships.",
+                )
+            },
         )?;
         // The names of their groups are encrypted for this site.
-        require(
+        ensure(
             self.memberships.iter().all(|it| it.site_id == self.site_id),
-            "All memberships must be in the same club.",
+            || {
+                invalid(
+                    "membership.same_club",
+                    "memberships",
+                    "All memberships must be in the same club.",
+                )
+            },
         )?;
         self.memberships.iter().try_for_each(Action::check)
     }
