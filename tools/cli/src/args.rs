@@ -88,7 +88,7 @@ pub struct Cli {
     pub command: Command,
 }
 
-/// The commands, in the order of their groups in `help.rs`.
+/// The commands, in the order of their groups in `help.rs`. An alias is a released name, and must stay.
 #[derive(Debug, Subcommand)]
 pub enum Command {
     /// Show whether a node and the federation are working
@@ -132,8 +132,9 @@ pub enum Command {
     /// Set up the shared wallet, or export it to a wallet app
     #[command(subcommand)]
     Wallet(WalletCommand),
-    /// Show the balance of every account in the books
-    Balance(BalanceArgs),
+    /// Show every account in the federation's bitcoin books
+    #[command(alias = "balance")]
+    TrialBalance(BalanceArgs),
     /// Show and pay what operators owe, and show the wallet's cover
     #[command(subcommand)]
     Debts(DebtsCommand),
@@ -141,11 +142,11 @@ pub enum Command {
     #[command(subcommand)]
     Export(ExportCommand),
     /// Buy something, or follow or resolve one sale
-    #[command(subcommand)]
-    Vend(VendCommand),
+    #[command(subcommand, alias = "vend")]
+    Sale(VendCommand),
     /// List sales
-    #[command(subcommand)]
-    Vends(VendsCommand),
+    #[command(subcommand, alias = "vends")]
+    Sales(VendsCommand),
     /// Add and change products and their list prices
     #[command(subcommand)]
     Products(ProductsCommand),
@@ -168,8 +169,8 @@ pub enum Command {
     #[command(subcommand)]
     Dues(DuesCommand),
     /// Email members, edit templates and handle bounces
-    #[command(subcommand)]
-    Mail(MailCommand),
+    #[command(subcommand, alias = "mail")]
+    Email(MailCommand),
     /// Propose, sign and end contracts
     #[command(subcommand)]
     Contracts(ContractsCommand),
@@ -177,8 +178,8 @@ pub enum Command {
     #[command(subcommand)]
     Doors(DoorsCommand),
     /// Keep members' balances in a site's own currency
-    #[command(subcommand)]
-    Accounts(crate::commands::accounts::AccountsCommand),
+    #[command(subcommand, alias = "accounts")]
+    Balances(crate::commands::accounts::AccountsCommand),
     /// Hand out and block key fobs, and set spending limits
     #[command(subcommand)]
     Fobs(FobsCommand),
@@ -188,11 +189,11 @@ pub enum Command {
     #[command(subcommand)]
     Lists(ListsCommand),
     /// Add, claim and confirm tasks such as chores and pledges
-    #[command(subcommand)]
-    Promises(TasksCommand),
+    #[command(subcommand, alias = "promises")]
+    Tasks(TasksCommand),
     /// Lend and reserve equipment, or send it to another site
-    #[command(subcommand)]
-    Assets(EquipmentCommand),
+    #[command(subcommand, alias = "assets")]
+    Equipment(EquipmentCommand),
     /// Read and write messages to the members of a site
     #[command(subcommand)]
     Messages(MessagesCommand),
@@ -209,8 +210,8 @@ pub enum Command {
     #[command(subcommand)]
     Releases(ReleasesCommand),
     /// Run your own scripts for prices, promotions and alerts
-    #[command(subcommand)]
-    Programs(ProgramsCommand),
+    #[command(subcommand, alias = "programs")]
+    Scripts(ProgramsCommand),
     /// Send a site's events to a URL
     #[command(subcommand)]
     Webhooks(WebhooksCommand),
@@ -233,8 +234,8 @@ pub enum Command {
     #[command(subcommand)]
     Visits(VisitsCommand),
     /// Manage side chains, which store readings from machines
-    #[command(subcommand)]
-    Chains(ChainsCommand),
+    #[command(subcommand, alias = "chains")]
+    SideChains(ChainsCommand),
     /// Check the log, books and coins without trusting a node
     Audit(AuditArgs),
     /// Get signed proof that a record exists, or does not
@@ -246,7 +247,8 @@ pub enum Command {
     /// Show events, checking the signatures of each
     Events(EventsArgs),
     /// List the current records of a topic, as one node has them
-    Facts(RecordsArgs),
+    #[command(alias = "facts")]
+    Records(RecordsArgs),
     /// Explain and draw how the nodes reached consensus
     #[command(subcommand)]
     Dag(DagCommand),
@@ -290,6 +292,51 @@ mod tests {
     #[test]
     fn the_command_table_is_consistent() {
         Cli::command().debug_assert();
+    }
+
+    #[test]
+    fn a_released_name_does_what_its_successor_does() {
+        let parsed = |line: &str| {
+            let words = ["dctrl"].into_iter().chain(line.split(' '));
+            let matches = Cli::command().try_get_matches_from(words);
+            matches.unwrap_or_else(|error| panic!("{line}: {error}"))
+        };
+        for (released, today, rest) in [
+            ("accounts", "balances", "undo m1 s1"),
+            ("assets", "equipment", "back drill"),
+            ("balance", "trial-balance", "--prefix tab"),
+            ("chains", "side-chains", "close hall"),
+            (
+                "decisions propose-rules",
+                "decisions propose-policy",
+                "a.toml",
+            ),
+            ("facts", "records", "tab"),
+            ("mail", "email", "resend lab"),
+            ("programs", "scripts", "list"),
+            ("promises", "tasks", "claim chores Sweep"),
+            ("vend", "sale", "show v1"),
+            ("vends", "sales", "list"),
+            (
+                "federation gather a.card --rules",
+                "federation gather a.card --policy",
+                "a.toml",
+            ),
+            ("key add --desk", "key add --admin", "a.key"),
+            (
+                "members details --mail",
+                "members details --email",
+                "a@example.org",
+            ),
+            (
+                "visits begin south --purse",
+                "visits begin south --prepaid",
+                "5000",
+            ),
+        ] {
+            let [old, new] = [released, today].map(|it| parsed(&format!("{it} {rest}")));
+            assert_eq!(old, new, "{released}");
+        }
     }
 
     #[test]

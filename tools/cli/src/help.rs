@@ -13,31 +13,31 @@ const GROUPS: [(&str, &str); 10] = [
     ),
     (
         "Money: balances, payments and the wallet",
-        "tab claim payments lightning payout wallet balance debts export",
+        "tab claim payments lightning payout wallet trial-balance debts export",
     ),
     (
         "Vending: sales, products and machines",
-        "vend vends products prices machines slots stock",
+        "sale sales products prices machines slots stock",
     ),
     (
         "Club: dues, doors and reports",
-        "club dues mail contracts doors accounts fobs report",
+        "club dues email contracts doors balances fobs report",
     ),
     (
         "Community: tasks, equipment and messages",
-        "lists promises assets messages present",
+        "lists tasks equipment messages present",
     ),
     (
         "Hosting: files, add-ons and webhooks",
-        "files addons releases programs webhooks api-keys",
+        "files addons releases scripts webhooks api-keys",
     ),
     (
         "Federation: nodes, decisions and partners",
-        "federation nodes decisions partners visits chains",
+        "federation nodes decisions partners visits side-chains",
     ),
     (
         "Auditing and troubleshooting",
-        "audit prove action block events facts dag logs log db",
+        "audit prove action block events records dag logs log db",
     ),
     (
         "Scripting, testing and installing",
@@ -110,7 +110,7 @@ mod tests {
         for arguments in [&["--help"][..], &["-h"], &["help"], &[]] {
             let help = help(arguments);
             for part in [
-                "\nClub: dues, doors and reports\n  club         Set up a club",
+                "\nClub: dues, doors and reports\n  club           Set up a club",
                 "\nOptions:\n",
                 "--json",
                 "\nExit codes:\n",

@@ -71,7 +71,7 @@ pub async fn run(cli: Cli) -> Result<(), Failure> {
         }
         Command::Chain(command) => return chain::run(&global, command).await,
         Command::Contracts(command) => return contracts::run(&global, command).await,
-        Command::Programs(command) => return commands::programs::run(&global, command).await,
+        Command::Scripts(command) => return commands::programs::run(&global, command).await,
         Command::Dag(command) => return dag::run(&global, command).await,
         Command::Db(command) => return db::run(&command, global.json),
         Command::Lightning(command) => return lightning::run(&global, command).await,
@@ -96,11 +96,11 @@ async fn ask(context: &mut Context, asked: Command) -> Result<(), Failure> {
         Command::Members(command) => members::run(context, command).await,
         Command::Club(command) => club::run(context, command).await,
         Command::Dues(command) => dues::run(context, command).await,
-        Command::Mail(command) => email::run(context, command).await,
+        Command::Email(command) => email::run(context, command).await,
         Command::Report(args) => report::run(context, args).await,
         Command::Lists(command) => lists::run(context, command).await,
-        Command::Promises(command) => tasks::run(context, command).await,
-        Command::Assets(command) => equipment::run(context, command).await,
+        Command::Tasks(command) => tasks::run(context, command).await,
+        Command::Equipment(command) => equipment::run(context, command).await,
         Command::Messages(command) => messages::run(context, command).await,
         Command::Inbox(args) => inbox::run(context, args).await,
         Command::Present(command) => presence::run(context, command).await,
@@ -111,7 +111,7 @@ async fn ask(context: &mut Context, asked: Command) -> Result<(), Failure> {
         Command::Files(it) => commands::files::run(context, it).await,
         Command::Partners(it) => commands::partners::run(context, it).await,
         Command::Visits(it) => commands::visits::run(context, it).await,
-        Command::Chains(it) => commands::side_chains::run(context, it).await,
+        Command::SideChains(it) => commands::side_chains::run(context, it).await,
         Command::Prove(it) => commands::prove::run(context, it).await,
         Command::Audit(it) => commands::audit::run(context, it).await,
         Command::Logs(it) => commands::logs::run(context, it).await,
@@ -127,18 +127,18 @@ async fn ask(context: &mut Context, asked: Command) -> Result<(), Failure> {
         Command::Slots(command) => slots::run(context, command).await,
         Command::Stock(command) => stock::run(context, command).await,
         Command::Doors(command) => doors::run(context, command).await,
-        Command::Accounts(it) => commands::accounts::run(context, it).await,
+        Command::Balances(it) => commands::accounts::run(context, it).await,
         Command::Fobs(command) => fobs::run(context, command).await,
-        Command::Vend(command) => vend::run(context, command).await,
-        Command::Vends(command) => vends::run(context, command).await,
+        Command::Sale(command) => vend::run(context, command).await,
+        Command::Sales(command) => vends::run(context, command).await,
         Command::Payments(command) => payments::run(context, command).await,
         Command::Payout(command) => payout::run(context, command).await,
         Command::Tab(command) => tab::run(context, command).await,
         Command::Claim(command) => commands::claim::run(context, command).await,
         Command::Export(command) => export::run(context, command).await,
         Command::Events(args) => events::run(context, args).await,
-        Command::Facts(args) => records::run(context, args).await,
-        Command::Balance(args) => balance::run(context, args).await,
+        Command::Records(args) => records::run(context, args).await,
+        Command::TrialBalance(args) => balance::run(context, args).await,
         Command::Debts(command) => commands::debts::run(context, command).await,
         Command::Offers(command) => commands::offers::run(context, command).await,
         Command::Block(args) => block::run(context, args).await,
@@ -149,7 +149,7 @@ async fn ask(context: &mut Context, asked: Command) -> Result<(), Failure> {
         | Command::Testnet(_)
         | Command::Chain(_)
         | Command::Contracts(_)
-        | Command::Programs(_)
+        | Command::Scripts(_)
         | Command::Dag(_)
         | Command::Db(_)
         | Command::Lightning(_)

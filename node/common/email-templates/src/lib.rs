@@ -1,7 +1,7 @@
 //! The standard wording of the emails that the ledger orders, and how a template becomes text and
 //! HTML.
 //!
-//! This is a crate of its own because `dctrl mail` shows previews, and must not link a node.
+//! This is a crate of its own because `dctrl email` shows previews, and must not link a node.
 
 use std::collections::BTreeMap;
 

@@ -107,8 +107,16 @@ fn members_write_borrow_and_find_only_what_they_may_see() {
         .open("/me/search")
         .submit("Search", &[("Words", "BRÖOM")]);
     snapshot!("search", phone);
+    for kind in ["tasks", "promise"] {
+        let found = alice.cli(&format!("search broom --kind {kind}"));
+        found.assert_prints("task ");
+        assert!(!found.stdout.contains("equipment"), "{}", found.stdout);
+    }
     bob.cli("lists set flat --unshare alice");
-    assert_eq!(phone.reload().text_of("facets"), "All 1 message 1 asset");
+    assert_eq!(
+        phone.reload().text_of("facets"),
+        "All 1 message 1 item of equipment"
+    );
     phone
         .open(&format!("/me/lists/{flat}"))
         .assert_shows("it is not shared with you");

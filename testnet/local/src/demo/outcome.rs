@@ -96,7 +96,7 @@ impl Outcome {
             "NOT equal on the"
         };
         format!(
-            "vend           {}\npin            {} pulse(s), {time}\nstate digests  {digests} {} \
+            "sale           {}\npin            {} pulse(s), {time}\nstate digests  {digests} {} \
              running nodes at height {}\n{}",
             self.vend_state,
             self.pulses,

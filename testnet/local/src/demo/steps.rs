@@ -45,7 +45,7 @@ pub(super) async fn play(
         lightning.open(federation).await?;
     }
 
-    story.step("A customer asks machine m1 for a Club-Mate: `dctrl vend quote`");
+    story.step("A customer asks machine m1 for a Club-Mate: `dctrl sale quote`");
     let vend = quote(federation, story).await?;
 
     if arguments.kill > 0 {
@@ -166,7 +166,7 @@ async fn quote(federation: &Federation, story: &Story) -> Result<Vend> {
         ])
         .await?
         .ok()
-        .context("`dctrl vend quote` failed")?;
+        .context("`dctrl sale quote` failed")?;
     story.say(&shown);
     let vends = client.vends(MACHINE).await?;
     let vend = vends
@@ -275,11 +275,11 @@ pub(super) fn next_commands(federation: &Federation) -> String {
     };
     format!(
         "dctrl status                          # the federation, as one node shows it\n\
-         dctrl vend quote --machine {MACHINE} --slot {SLOT_SATS}\n\
+         dctrl sale quote --machine {MACHINE} --slot {SLOT_SATS}\n\
          {pay}\
-         dctrl vends list                      # all vends\n\
+         dctrl sales list                      # all sales\n\
          dctrl events --follow                 # certified events, verified here\n\
-         dctrl balance                         # the books\n\
+         dctrl trial-balance                   # the books\n\
          dctrl --help"
     )
 }

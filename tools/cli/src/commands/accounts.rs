@@ -1,4 +1,4 @@
-//! `dctrl accounts`: balances in a site's own currency.
+//! `dctrl balances`: balances in a site's own currency.
 
 use clap::{Args, Subcommand};
 use dctrl_proto::currency::decimals;
@@ -103,7 +103,7 @@ pub struct Booking {
     submit: SubmitArgs,
 }
 
-/// Options of `dctrl accounts set`. What is left out stays as it is.
+/// Options of `dctrl balances set`. What is left out stays as it is.
 #[derive(Args, Clone, Debug)]
 pub struct SetArgs {
     /// The site
@@ -189,7 +189,7 @@ fn no_accounts(site_id: &SiteId) -> Failure {
     Failure::usage(
         "account.terms",
         format!(
-            "{site_id} keeps no balances: switch them on with `dctrl accounts set {site_id} --currency EUR`"
+            "{site_id} keeps no balances: switch them on with `dctrl balances set {site_id} --currency EUR`"
         ),
     )
 }
@@ -270,7 +270,7 @@ impl Booking {
     }
 }
 
-/// Runs `dctrl accounts …`.
+/// Runs `dctrl balances …`.
 ///
 /// # Errors
 /// A refusal, or an amount that cannot be read.

@@ -1,4 +1,4 @@
-//! `dctrl balance`
+//! `dctrl trial-balance`
 
 use clap::Args;
 use dctrl_proto::v1::{Balances, GetBalancesRequest};
@@ -15,7 +15,7 @@ pub struct BalanceArgs {
     prefix: String,
 }
 
-/// Runs `dctrl balance`.
+/// Runs `dctrl trial-balance`.
 ///
 /// # Errors
 /// If no node answers.

@@ -52,6 +52,7 @@ pub enum ClaimCommand {
 #[derive(Args, Debug)]
 pub struct ClaimArgs {
     /// The sale's id
+    #[arg(value_name = "SALE")]
     vend: String,
     /// The claim code; not needed by the member who asked for the quote
     #[arg(long, value_name = "HEX")]

@@ -46,7 +46,8 @@ pub enum DecisionsCommand {
     /// List open proposals, what is paused, and the decisions since the federation was founded
     List,
     /// Propose a policy change from a file. Settings that the file omits keep their values
-    ProposeRules {
+    #[command(alias = "propose-rules")]
+    ProposePolicy {
         /// A file with the settings to change, under `[policy]` and `[payouts]`
         file: PathBuf,
         /// How to propose.
@@ -247,7 +248,7 @@ pub async fn run(context: &mut Context, command: DecisionsCommand) -> Result<(),
                 .out
                 .show(&known, |known| words::list(known, &genesis))
         }
-        DecisionsCommand::ProposeRules { file, propose } => {
+        DecisionsCommand::ProposePolicy { file, propose } => {
             propose_rules(context, &file, propose).await
         }
         DecisionsCommand::ProposeProduct {

@@ -1,4 +1,4 @@
-//! `dctrl mail`
+//! `dctrl email`
 
 mod bounce;
 

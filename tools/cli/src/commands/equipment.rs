@@ -1,4 +1,4 @@
-//! `dctrl assets`: equipment that sites lend to members.
+//! `dctrl equipment`: equipment that sites lend to members.
 
 use clap::{Args, Subcommand};
 use dctrl_proto::v1::{Asset, AssetSet, GetInventoryRequest, Inventory, MemberId, SiteId};
@@ -43,7 +43,7 @@ pub struct Which {
     submit: SubmitArgs,
 }
 
-/// What `assets set` changes.
+/// What `equipment set` changes.
 #[derive(Debug, clap::Args)]
 pub struct SetArgs {
     /// Which.
@@ -63,7 +63,7 @@ pub struct SetArgs {
     retired: bool,
 }
 
-/// Runs `dctrl assets …`.
+/// Runs `dctrl equipment …`.
 ///
 /// # Errors
 /// If the request is refused, or no node answers.

@@ -143,6 +143,7 @@ pub enum NodesCommand {
     /// take part.
     Upgrade {
         /// The protocol version [default: the newest that your node supports]
+        #[arg(value_name = "VERSION")]
         rules: Option<u32>,
     },
     /// Remove your own node from the federation; this needs no approval

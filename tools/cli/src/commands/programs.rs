@@ -1,4 +1,4 @@
-//! `dctrl programs`
+//! `dctrl scripts`
 
 use std::path::PathBuf;
 
@@ -134,7 +134,7 @@ fn named(text: &str) -> Result<(String, i64), String> {
     ))
 }
 
-/// Runs `dctrl programs …`.
+/// Runs `dctrl scripts …`.
 ///
 /// # Errors
 /// A module that is not fit, a refusal, or no answer from any node.

@@ -34,6 +34,7 @@ pub struct ProveArgs {
 enum Kind {
     Tab,
     Member,
+    #[value(name = "sale", alias = "vend")]
     Vend,
     Payout,
     Product,

@@ -1,4 +1,4 @@
-//! `dctrl facts`: lists the current records of some topics.
+//! `dctrl records`: lists the current records of some topics.
 
 use clap::Args;
 use dctrl_proto::v1::{GetFacts, bus_body::Event};
@@ -23,7 +23,7 @@ struct CurrentRecord {
     event: Event,
 }
 
-/// Runs `dctrl facts`.
+/// Runs `dctrl records`.
 ///
 /// # Errors
 /// If the request is refused, or no node answers.

@@ -8,14 +8,16 @@ use dctrl_ui::terminal::safe::printable;
 use crate::context::Context;
 use crate::failure::Failure;
 
+/// The kinds that the API names differently from the pages.
+const RENAMED: [(&str, &str); 2] = [("asset", "equipment"), ("promise", "task")];
+
 /// What to look for.
 #[derive(Args, Debug)]
 pub struct SearchArgs {
     /// The words to search for, or their beginnings
     #[arg(required = true)]
     words: Vec<String>,
-    /// Find only one kind, such as contract, member, product, message, promise (a task), asset (equipment)
-    /// or event
+    /// Find only one kind, such as contract, member, product, message, task, equipment or event
     #[arg(long)]
     kind: Option<String>,
     /// The maximum number of results to show
@@ -31,15 +33,12 @@ pub struct SearchArgs {
 /// # Errors
 /// If the request is refused, or no node answers.
 pub async fn run(context: &mut Context, args: SearchArgs) -> Result<(), Failure> {
-    let kind = args
-        .kind
-        .unwrap_or_default()
-        .to_lowercase()
-        .trim_end_matches('s')
-        .to_owned();
+    let kind = args.kind.unwrap_or_default().to_lowercase();
+    let kind = kind.trim_end_matches('s');
+    let on_the_wire = RENAMED.iter().find(|(_, shown)| *shown == kind);
     let request = SearchRequest {
         query: args.words.join(" "),
-        kind,
+        kind: on_the_wire.map_or(kind, |it| it.0).to_owned(),
         limit: args.limit,
         offset: args.offset,
     };
@@ -53,8 +52,11 @@ pub async fn run(context: &mut Context, args: SearchArgs) -> Result<(), Failure>
 fn human(found: &SearchReply) -> String {
     let mut table = Table::new(&["KIND", "ID", "TITLE", "TEXT"]);
     found.hits.iter().for_each(|one| {
+        let renamed = RENAMED
+            .iter()
+            .find(|(on_the_wire, _)| *on_the_wire == one.kind);
         table.row([
-            one.kind.clone(),
+            renamed.map_or(&*one.kind, |it| it.1).to_owned(),
             one.id.clone(),
             one.title.clone(),
             one.snippet.concat(),

@@ -1,4 +1,4 @@
-//! `dctrl chains`
+//! `dctrl side-chains`
 
 use clap::{Args, Subcommand};
 use dctrl_consensus::{BlockHeader, Digest, merkle};
@@ -77,7 +77,7 @@ fn folded(id: &str) -> String {
     id.trim().to_lowercase()
 }
 
-/// Runs `dctrl chains …`.
+/// Runs `dctrl side-chains …`.
 ///
 /// # Errors
 /// A refusal, a proof that does not hold, or no answer from any node.

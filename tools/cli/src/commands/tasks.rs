@@ -1,4 +1,4 @@
-//! `dctrl promises`: tasks, such as chores and pledges.
+//! `dctrl tasks`: tasks, such as chores and pledges.
 
 use clap::{Args, Subcommand, ValueEnum};
 use dctrl_proto::task_list::Repeat;
@@ -38,6 +38,7 @@ pub enum TasksCommand {
         /// The list's id or name
         list: String,
         /// The task's id or title
+        #[arg(value_name = "TASK")]
         promise: String,
         /// The new title
         #[arg(long)]
@@ -105,6 +106,7 @@ pub struct Which {
     /// The list's id or name
     list: String,
     /// The task's id or title
+    #[arg(value_name = "TASK")]
     promise: String,
     #[command(flatten)]
     submit: SubmitArgs,
@@ -183,7 +185,7 @@ impl FieldArgs {
     }
 }
 
-/// Runs `dctrl promises …`.
+/// Runs `dctrl tasks …`.
 ///
 /// # Errors
 /// If the request is refused, or no node answers.

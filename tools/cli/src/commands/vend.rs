@@ -1,4 +1,4 @@
-//! `dctrl vend`
+//! `dctrl sale`
 
 use std::ops::ControlFlow;
 
@@ -105,7 +105,7 @@ pub enum Decision {
     Credited,
 }
 
-/// Runs `dctrl vend …`.
+/// Runs `dctrl sale …`.
 ///
 /// # Errors
 /// A refusal, no node, or an answer that does not verify.

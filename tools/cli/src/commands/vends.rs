@@ -1,4 +1,4 @@
-//! `dctrl vends`
+//! `dctrl sales`
 
 use clap::Subcommand;
 use dctrl_proto::v1::{HeldReason, VendList};
@@ -20,7 +20,7 @@ pub enum VendsCommand {
     Uncertain(PageArgs),
 }
 
-/// Runs `dctrl vends …`.
+/// Runs `dctrl sales …`.
 ///
 /// # Errors
 /// If no node answers.

@@ -7,10 +7,10 @@ use super::{Routine, routine};
 /// An argument is written as `field`, `[field]` if it may be left out, `--field`, or
 /// `--flag=field`.
 pub(super) const ROUTINES: &[Routine] = &[
-    routine::<v1::SaleUndo>("accounts undo", "machine_id sale_id"),
+    routine::<v1::SaleUndo>("balances undo", "machine_id sale_id"),
     routine::<v1::BarcodeDismiss>("stock dismiss-barcode", "machine_id barcode"),
     routine::<v1::AddonRemove>("addons remove", "site_id id"),
-    routine::<v1::ChainsClose>("chains close", "name"),
+    routine::<v1::ChainsClose>("side-chains close", "name"),
     routine::<v1::ContractNotice>("contracts notice", "contract_id"),
     routine::<v1::DebtSettle>("debts settle", "--sats").about("Pay what you owe from your tab"),
     routine::<v1::DecisionWithdraw>("decisions withdraw", "decision_id")
@@ -23,10 +23,10 @@ pub(super) const ROUTINES: &[Routine] = &[
         .about("Waive the unpaid part of an invoice"),
     routine::<v1::DuesDecide>("dues extend", "invoice_id --until=pay_by")
         .about("Allow more time to pay an invoice, which ends any lockout or dispute over it"),
-    routine::<v1::AssetLend>("assets lend", "asset_id member_id --until=until_on"),
-    routine::<v1::AssetLend>("assets back", "asset_id").about("Record that equipment is back"),
-    routine::<v1::AssetReserve>("assets reserve", "asset_id from_on [until_on] --cancel"),
-    routine::<v1::AssetMove>("assets move", "asset_id site_id --arrived"),
+    routine::<v1::AssetLend>("equipment lend", "asset_id member_id --until=until_on"),
+    routine::<v1::AssetLend>("equipment back", "asset_id").about("Record that equipment is back"),
+    routine::<v1::AssetReserve>("equipment reserve", "asset_id from_on [until_on] --cancel"),
+    routine::<v1::AssetMove>("equipment move", "asset_id site_id --arrived"),
     routine::<v1::FileRemove>("files remove", "site_id name"),
     routine::<v1::InvitationCancel>("invitations cancel", "invitation_id"),
     routine::<v1::TokenRevoke>("key revoke-token", "id"),

@@ -41,8 +41,8 @@ systemctl start dctrl-node dctrl-agent@m1
 await '/dev/ttyUSB200: No such device' dctrl machines list
 await '/dev/other: Operation not permitted' dctrl machines list
 dctrl tab cash alice --sats 10000 --reason cash
-dctrl --key $DISK/keys/alice.key vend buy --machine m1 --slot A1 --tab alice
-await Dispensed dctrl --json vends list
+dctrl --key $DISK/keys/alice.key sale buy --machine m1 --slot A1 --tab alice
+await Dispensed dctrl --json sales list
 
 systemctl restart dctrl-node dctrl-agent@m1
 systemctl stop dctrl-node dctrl-agent@m1

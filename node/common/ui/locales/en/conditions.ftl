@@ -14,6 +14,7 @@ recorded-reading-forced-open = forced open
 recorded-reading-held-open = held open
 recorded-reading-alarm-over = Its alarm is over.
 recorded-reading-program-alarm = The program { $id } raises an alarm.
+    .shown = The script { $id } raises an alarm.
 recorded-reading-open-to-everyone = open to everyone
 recorded-reading-locked = not open to everyone
 recorded-reading-stays-locked = it stays locked: if its lock is made for continuous power, set door.can_stay_unlocked = true in the agent's settings

@@ -66,9 +66,9 @@ recorded-asset-cancelled = cancelled { $day } for { $id }
 
 ## Search
 
-search-kind-asset = asset
+search-kind-asset = equipment
     .count =
         { $count ->
-            [one] { $count } asset
-           *[other] { $count } assets
+            [one] { $count } item of equipment
+           *[other] { $count } items of equipment
         }

@@ -130,6 +130,7 @@ recorded-lightning-cannot-take = Lightning cannot take it now.
 recorded-lightning-would-run-out = The payment would run out before it could be taken.
 recorded-lightning-not-taken = The node did not take it in time.
 recorded-lightning-too-uncertain = Too many vends of its machine were uncertain today.
+    .shown = Too many sales of its machine were uncertain today.
 recorded-lightning-paid-at-machine = It was paid at the machine.
 recorded-lightning-purchase-over = The purchase is over.
 recorded-lightning-came-on-chain = Money has come on the chain.

@@ -135,6 +135,7 @@ recorded-driver-starting = the driver is starting
 recorded-driver-ended = the driver has ended
 recorded-driver-board = the driver has not said yet that its board works
 recorded-driver-not-free = the driver was not free for the vend
+    .shown = the driver was not free for the sale
 
 ## Recorded: alerts about machines
 
@@ -144,6 +145,8 @@ recorded-alert-not-ready-why = { $id } is not ready: { $why }
 recorded-alert-quarantined = { $id } is quarantined: it signed two different receipts
 recorded-alert-reports = { $id } reports { $sensor_id }
 recorded-alert-uncertain = vend { $id } on { $machine_id } is uncertain
+    .shown = sale { $id } at { $machine_id } is uncertain
 recorded-alert-uncertain-why = vend { $id } on { $machine_id } is uncertain: { $why }
+    .shown = sale { $id } at { $machine_id } is uncertain: { $why }
 pairing-only-fob-key = { $name } is paired already, and has a new reader. Pairing gives it the key with which it recognises your fobs.
 pairing-restart-for-reader = The reader has its fob key. Restart the agent to use it.

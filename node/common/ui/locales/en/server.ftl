@@ -111,7 +111,9 @@ mailer-server-has-sent-this = The server { $node } has sent this. You get one em
 ## Recorded: alerts about the node
 
 recorded-alert-rules-older = the federation works by rules { $rules }, and this program knows { $newest }: when the other nodes have it, too, approve with `dctrl nodes upgrade`
+    .shown = the federation uses protocol version { $rules }, and this node knows version { $newest }: when the other nodes know it too, approve with `dctrl nodes upgrade`
 recorded-alert-rules-newer = the federation works by rules { $rules }, and this program knows only { $newest }: it takes no part and shows an old state until a newer program is installed
+    .shown = the federation uses protocol version { $rules }, and this node knows only version { $newest }: it takes no part and shows old data until a newer release is installed
 recorded-alert-crashed = This node has crashed. Report what { $path } says, then delete that file.
 recorded-alert-disk-full = the disk is nearly full: { $mib } MiB are free, and no new work is taken until there is room
 recorded-alert-disk-damaged = the disk is damaged: { $error }; stop the node and see `dctrl db check`

@@ -143,11 +143,11 @@ email-kind-promise =
 
 ## Search
 
-search-kind-promise = promise
+search-kind-promise = task
     .count =
         { $count ->
-            [one] { $count } promise
-           *[other] { $count } promises
+            [one] { $count } task
+           *[other] { $count } tasks
         }
 
 ## A member's copy of their data

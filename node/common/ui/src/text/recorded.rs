@@ -2,6 +2,7 @@
 //!
 //! The ledger's English is part of its digests, so it cannot come from a translation file. Instead,
 //! `locales/en/` repeats each such sentence as a message `recorded-…`, by which it is recognised.
+//! If it has a word that the pages do not use, they show its attribute `.shown` instead.
 //!
 //! The name of a variable in such a message says what it holds:
 //!
@@ -81,7 +82,13 @@ impl Pattern {
         };
         rest.is_empty().then(|| {
             let count = variables.iter().find(|it| it.0 == "count").map(|it| it.1);
-            let text = message(self.id, &Vec::from_iter(variables.into_iter().map(shown)));
+            let variables = Vec::from_iter(variables.into_iter().map(shown));
+            let text = find_in(
+                Language::current(),
+                &format!("{}.shown", self.id),
+                &variables,
+            )
+            .unwrap_or_else(|| message(self.id, &variables));
             // The ledger's own sentences leave the plural open.
             match count {
                 Some("1") => text.replace("(s)", ""),
@@ -288,6 +295,16 @@ mod tests {
     fn english_stays_as_it_is() {
         let text = "It is due on 2027-02-07.";
         assert_eq!(Language::ENGLISH.apply(|| recorded(text)), text);
+    }
+
+    #[test]
+    fn a_page_shows_its_own_word_for_one_of_the_ledger() {
+        let on_a_page = |language: Language| {
+            let shown = || language.apply(|| recorded("vend v1 on m1 is uncertain"));
+            Surroundings::apply(Some(Surroundings::default()), shown)
+        };
+        assert_eq!(on_a_page(Language::ENGLISH), "sale v1 at m1 is uncertain");
+        assert_eq!(on_a_page(german()), "Verkauf v1 an m1 ist unklar");
     }
 
     #[test]

@@ -62,7 +62,7 @@ pub(super) async fn list<S: Source>(
                         format!("/desk/email/outbox?site={site_id}"),
                         t!("to-do-review"),
                     )
-                    .by(format!("dctrl mail resend {site_id}")),
+                    .by(format!("dctrl email resend {site_id}")),
             );
         }
         let troubles = dues::troubles(&reply).into_iter();

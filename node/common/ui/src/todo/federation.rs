@@ -202,7 +202,7 @@ fn services(event: &Event, person: &Person<'_>) -> Vec<Todo> {
                 program::trouble(it),
             )
             .at("/desk/programs", t!("to-do-review"))
-            .by("dctrl programs list"),
+            .by("dctrl scripts list"),
         ],
         Event::Addon(it) if manages(&it.site_id) && program::is_unwell(it) => vec![
             Todo::new(

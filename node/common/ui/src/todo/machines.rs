@@ -102,7 +102,7 @@ pub fn uncertain(vend: &Vend) -> Todo {
         t!("to-do-answer"),
     )
     .by(format!(
-        "dctrl vend resolve {} --outcome dispensed|credited --reason …",
+        "dctrl sale resolve {} --outcome dispensed|credited --reason …",
         vend.id
     ))
 }

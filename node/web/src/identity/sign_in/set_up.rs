@@ -138,7 +138,7 @@ fn admit(site: &Site, key: &[u8; 32], proof: &[u8]) -> Markup {
                 " --valid 365 --day 20000 " (hex::encode(key)) (hex::encode(proof))
             }
             p class="quiet" {
-                (t!("set-up-with-it-works-on", option = "--desk"))
+                (t!("set-up-with-it-works-on", option = "--admin"))
             }
         }
     }

@@ -111,7 +111,7 @@ async fn search(federation: &Federation, alice: &Phone<'_>) -> Result<String> {
     alice.open("me/search").await?;
     alice.browser.fill("q", "BRÖOM").await?;
     alice.browser.touch("#find").await?;
-    alice.browser.shows("2 promises").await?;
+    alice.browser.shows("2 tasks").await?;
     alice.browser.check_page("chores-search").await?;
     run(
         federation,

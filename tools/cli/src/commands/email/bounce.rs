@@ -1,4 +1,4 @@
-//! `dctrl mail bounce`: a delivery status notification of RFC 3464, or one in plain words.
+//! `dctrl email bounce`: a delivery status notification of RFC 3464, or one in plain words.
 
 use dctrl_proto::{
     email_template::{is_dead_address, message_id},

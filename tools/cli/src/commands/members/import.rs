@@ -175,7 +175,7 @@ async fn read_balances(
     let mut known = accounts::if_any(context, site_id).await?;
     let Some(terms) = known.terms.pop() else {
         list.ignored
-            .push("balances, which take `dctrl accounts set`".to_owned());
+            .push("balances, which take `dctrl balances set`".to_owned());
         return Ok(Balances::default());
     };
     Ok(Balances::read(&mut list.rows, terms, &known.accounts))

@@ -131,7 +131,7 @@ struct Fields {
     #[arg(long)]
     name: Option<String>,
     /// Email address
-    #[arg(long)]
+    #[arg(long = "email", alias = "mail", value_name = "ADDRESS")]
     mail: Option<String>,
     /// Phone number
     #[arg(long)]

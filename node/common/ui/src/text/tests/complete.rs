@@ -239,7 +239,10 @@ fn each_message_is_defined_once_and_in_the_same_file_in_every_language() {
 
 #[test]
 fn each_language_has_all_messages_and_attributes() {
-    assert_translated("lacks these messages of locales/en", &texts(LOCALES[0].1));
+    let mut english = texts(LOCALES[0].1);
+    // A translation of a recorded sentence is free to choose its words anyway.
+    english.retain(|id, _| id.split('.').nth(1) != Some("shown"));
+    assert_translated("lacks these messages of locales/en", &english);
 }
 
 #[test]
