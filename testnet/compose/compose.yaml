@@ -2,9 +2,8 @@
 # They keep everything in one volume, so that `down` and `up` go on where they were.
 x-program: &program
   image: dctrl
-  build:
-    context: ../..
-    dockerfile: testnet/compose/Dockerfile
+  # The service `founding` builds it. It must never come from a registry, where anybody may have the name.
+  pull_policy: never
   # Their settings name ports of 127.0.0.1, where a browser finds the pages, too.
   network_mode: host
   environment:
@@ -22,6 +21,10 @@ x-node: &node
 services:
   founding:
     <<: *program
+    build:
+      context: ../..
+      dockerfile: testnet/compose/Dockerfile
+      network: host
     working_dir: /var/lib/dctrl
     command:
       - sh

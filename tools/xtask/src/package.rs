@@ -2,6 +2,7 @@
 
 mod builder;
 mod control;
+mod image;
 mod libraries;
 mod system;
 mod tree;
@@ -21,7 +22,7 @@ use serde_json::json;
 use crate::{
     architecture::Architecture,
     build::Profile,
-    command::{execute, say},
+    command::{execute, output, say},
     project::Project,
     setup,
 };
@@ -61,15 +62,22 @@ const MDB_DRIVER: &str = "dctrl-mdb";
 
 /// Arguments of `cargo xtask package`.
 #[derive(Debug, Args)]
+#[expect(clippy::struct_excessive_bools, reason = "they are flags")]
 pub(crate) struct Package {
     /// The processor that the packages are for [default: that of this computer]
     #[arg(long)]
     arch: Option<Architecture>,
-    /// Install them in a clean Debian 12 without network, sell a can there, and boot it to try the
-    /// services. For another processor, this runs under emulation and also replays the recorded
+    /// Install them in a clean Debian 12 and 13 without network, sell a can there, and boot it to try
+    /// the services. For another processor, this runs under emulation and also replays the recorded
     /// histories. Needs root.
     #[arg(long)]
     r#try: bool,
+    /// Also make a container image, which `--try` sells a can with. Needs root.
+    #[arg(long)]
+    image: bool,
+    /// Pack a release, whose git tag must be `v` and the version in Cargo.toml.
+    #[arg(long, conflicts_with = "development")]
+    tag: Option<String>,
     /// Pack the development build, which tests have made already. It serves to try the
     /// package, not to run machines.
     #[arg(long)]
@@ -86,9 +94,10 @@ impl Package {
     /// If a preparation, the build or the trial fails.
     pub(crate) fn run(&self, project: &Project) -> Result<()> {
         ensure!(
-            !self.r#try || setup::is_root(),
-            "--try installs the package in a folder that is like a computer: run it as root"
+            !(self.r#try || self.image) || setup::is_root(),
+            "--try and --image install the package in a folder that is like a computer: run them as root"
         );
+        let mut version = control::Version::find(project, self.tag.as_deref())?;
         setup::package_tools()?;
         let builder = Builder {
             project,
@@ -99,9 +108,12 @@ impl Package {
                 Profile::Release
             },
         };
+        ensure!(
+            !(self.image && builder.architecture.is_foreign()),
+            "an image can only be made for the processor of this computer"
+        );
         builder.build(self.r#try)?;
         say("Packing");
-        let mut version = control::Version::find(project)?;
         if self.development {
             version.text += ".development";
         }
@@ -126,15 +138,44 @@ impl Package {
         if self.r#try {
             result["tried"] = trial::run(&builder, &agent, everything.as_deref())?;
         }
+        let mut files = Vec::from_iter([&agent].into_iter().chain(&everything).cloned());
+        if self.image {
+            let name = format!(
+                "dctrl-image_{}_{}.tar.gz",
+                version.text,
+                builder.architecture.name()
+            );
+            let file = folder.join(name);
+            let docker = image::Docker::install(&builder)?;
+            docker.build(package, &file)?;
+            if self.r#try {
+                result["tried"]["image"] = docker.sell()?;
+            }
+            result["image"] = json!(file);
+            files.push(file);
+        }
+        result["checksums"] = json!(write_checksums(&builder, &files)?);
         if self.json {
             println!("{result}");
         } else {
-            for package in [&agent].into_iter().chain(&everything) {
-                println!("{}", package.display());
+            for file in &files {
+                println!("{}", file.display());
             }
         }
         Ok(())
     }
+}
+
+/// Writes the file for `sha256sum --check` next to the packages, and returns its path.
+fn write_checksums(builder: &Builder<'_>, files: &[PathBuf]) -> Result<PathBuf> {
+    let (folder, names) = (
+        folder(builder),
+        files.iter().filter_map(|it| it.file_name()),
+    );
+    let sums = output(Command::new("sha256sum").args(names).current_dir(&folder))?;
+    let file = folder.join(format!("SHA256SUMS-{}", builder.architecture.name()));
+    fs::write(&file, sums)?;
+    Ok(file)
 }
 
 /// Where the packages are put.

@@ -7,18 +7,21 @@ use std::{
     process::Command,
 };
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 
 use super::{Contents, SOURCE, builder::Builder};
 use crate::{command::output, project::Project};
 
+/// What `--version` prints.
+const NUMBER: &str = env!("CARGO_PKG_VERSION");
+
 /// What dpkg runs when it installs, upgrades and removes.
 const SCRIPTS: [&str; 3] = ["postinst", "prerm", "postrm"];
 
-const EVERYTHING: &str = "federation of bitcoin-paid vending machines
- Independent operators run machines together, without having to trust each other.
- dctrl-node is one operator's part of the federation, dctrl-agent moves one
- machine, and dctrl is the command line of members, staff, copayers and operators.";
+const EVERYTHING: &str = "members, dues, doors, tools and vending machines of a club
+ DCTRL runs a hackerspace, co-op or club, alone or in a federation of clubs that
+ need not trust each other. dctrl-node is the server, dctrl-agent controls a
+ machine, door or tool, and dctrl is the command line.";
 
 const AGENT: &str = "agent for one vending machine or door of DCTRL
  dctrl-agent runs on the computer in a machine or at a door, and obeys a
@@ -27,7 +30,7 @@ const AGENT: &str = "agent for one vending machine or door of DCTRL
 /// Which source is packed.
 #[derive(Debug)]
 pub(super) struct Version {
-    /// Grows with each commit.
+    /// The number of a release. Any other build adds its commit, so that it grows with each one.
     pub(super) text: String,
     /// Of the commit, seconds since 1970. All files get it, so that the same source gives
     /// the same package.
@@ -37,24 +40,34 @@ pub(super) struct Version {
 }
 
 impl Version {
-    /// That of the checkout.
+    /// That of the checkout, which is a release if it has a `tag`.
     ///
     /// # Errors
-    /// If git does not know it.
-    pub(super) fn find(project: &Project) -> Result<Self> {
+    /// If git does not know it, or the tag names another version.
+    pub(super) fn find(project: &Project, tag: Option<&str>) -> Result<Self> {
         let git = |format: &str| {
             let mut command = Command::new("git");
             command.current_dir(&project.root).env("TZ", "UTC");
             command.args(["log", "-1", "--date=format-local:%Y%m%d.%H%M%S", format]);
             output(&mut command).map(|text| text.trim().to_owned())
         };
-        let (released, commit) = (env!("CARGO_PKG_VERSION"), git("--format=%cd.%h")?);
         Ok(Self {
-            text: format!("{released}+{commit}"),
+            text: text(tag, &git("--format=%cd.%h")?)?,
             time: git("--format=%ct")?.parse().context("git gives a time")?,
             date: git("--format=%cD")?,
         })
     }
+}
+
+fn text(tag: Option<&str>, commit: &str) -> Result<String> {
+    let Some(tag) = tag else {
+        return Ok(format!("{NUMBER}+{commit}"));
+    };
+    ensure!(
+        tag.strip_prefix('v') == Some(NUMBER),
+        "the tag is {tag}, but the version in Cargo.toml needs the tag v{NUMBER}"
+    );
+    Ok(NUMBER.to_owned())
 }
 
 /// Writes the folder `DEBIAN` of a tree that is complete otherwise.
@@ -147,4 +160,29 @@ fn kib(root: &Path) -> Result<String> {
     )?;
     let kib = text.split_whitespace().next();
     Ok(kib.context("du gives a size")?.to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_tag_of_this_version_makes_a_release() {
+        assert_eq!(text(Some(&format!("v{NUMBER}")), "1.a").unwrap(), NUMBER);
+        assert_eq!(text(None, "1.a").unwrap(), format!("{NUMBER}+1.a"));
+        for tag in [NUMBER, "v0.1.0", "main"] {
+            assert!(text(Some(tag), "1.a").is_err(), "{tag}");
+        }
+    }
+
+    #[test]
+    fn the_changelog_and_the_python_package_have_the_version_of_the_programs() {
+        let read = |path| fs::read_to_string(Path::new("../..").join(path)).unwrap();
+        let changelog = read("docs/changelog.md");
+        let mut numbers = changelog
+            .lines()
+            .filter_map(|line| line.strip_prefix("## ")?.split(' ').next());
+        assert_eq!(numbers.find(|it| *it != "Unreleased"), Some(NUMBER));
+        assert!(read("proto/pyproject.toml").contains(&format!("\nversion = \"{NUMBER}\"\n")));
+    }
 }

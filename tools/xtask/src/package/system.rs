@@ -16,17 +16,54 @@ use crate::{
     project::Project,
 };
 
-/// The release of Debian that the manual promises.
-pub(super) const RELEASE: &str = "bookworm";
+/// A release of Debian.
+#[derive(Clone, Copy)]
+pub(super) struct Debian {
+    pub(super) number: u8,
+    codename: &'static str,
+}
+
+/// The oldest release that the manual promises.
+pub(super) const DEBIAN_12: Debian = Debian {
+    number: 12,
+    codename: "bookworm",
+};
+pub(super) const DEBIAN_13: Debian = Debian {
+    number: 13,
+    codename: "trixie",
+};
+
 /// Runs its arguments in the folder that comes first as if it were the whole computer:
 /// with processes and a loopback interface of its own, and no other network.
 const INSIDE: &str =
     "ip link set lo up && mount -t proc proc \"$0/proc\" && exec chroot \"$0\" \"$@\"";
 
+/// The same with the kernel's devices and control groups, as a container engine needs them. It cannot
+/// start containers below a mere `chroot`, so the folder is first moved to the root.
+const AS_HOST: &str = r#"
+mount --bind "$0" "$0"
+cd "$0"
+mount -t proc proc proc
+mount -t tmpfs run run
+mount --rbind /sys sys
+mount --rbind /dev dev
+mount --move . /
+exec chroot . "$@"
+"#;
+
 /// Runs its arguments in the control group that comes first.
 const IN_GROUP: &str = "mkdir -p \"$0\" && echo $$ >\"$0/cgroup.procs\" && exec \"$@\"";
 
 const BOOT_S_MAX: u32 = 120;
+
+/// The network that a command gets.
+#[derive(Clone, Copy)]
+pub(super) enum Network {
+    /// That of this computer.
+    Shared,
+    /// An empty one.
+    Own,
+}
 
 /// The folder, as long as it is needed.
 pub(super) struct System {
@@ -58,11 +95,21 @@ impl System {
     ///
     /// # Errors
     /// If debootstrap fails.
-    pub(super) fn clean(project: &Project, architecture: Architecture, name: &str) -> Result<Self> {
+    pub(super) fn clean(
+        project: &Project,
+        Debian { number, codename }: Debian,
+        architecture: Architecture,
+        name: &str,
+    ) -> Result<Self> {
         let folder = project.cache.join("debian");
-        let (base, root) = (folder.join(format!("{RELEASE}-systemd")), folder.join(name));
+        let (base, root) = (
+            folder.join(format!("{codename}-systemd")),
+            folder.join(name),
+        );
         if !base.exists() {
-            say("Making a Debian 12 to install in, which takes some minutes, but only once");
+            say(&format!(
+                "Making a Debian {number} to install in, which takes some minutes, but only once"
+            ));
             let unfinished = folder.join("unfinished");
             if unfinished.exists() {
                 fs::remove_dir_all(&unfinished)?;
@@ -70,7 +117,7 @@ impl System {
             fs::create_dir_all(&folder)?;
             let mut command = Command::new("debootstrap");
             command
-                .args(["--variant=minbase", "--include=systemd", RELEASE])
+                .args(["--variant=minbase", "--include=systemd", codename])
                 .arg(&unfinished);
             execute(command.stdout(std::io::stderr()))?;
             fs::rename(unfinished, &base)?;
@@ -107,6 +154,18 @@ impl System {
     /// Runs a command there with this computer's network.
     pub(super) fn online(&self, words: &[&str]) -> Result<()> {
         output(Command::new("chroot").arg(&self.root).args(words)).map(drop)
+    }
+
+    /// Runs a script that may start containers. They end with it.
+    ///
+    /// # Errors
+    /// If it fails.
+    pub(super) fn as_host(&self, network: Network, script: &str) -> Result<String> {
+        let mut command = Command::new("unshare");
+        command.args(["--mount", "--pid", "--fork", "--kill-child"]);
+        command.args(matches!(network, Network::Own).then_some("--net"));
+        command.args(["sh", "-ec", AS_HOST]).arg(&self.root);
+        said_by(command, &["sh", "-ec", script])
     }
 
     /// Starts its systemd, still without a network. Commands then run in the booted system.
@@ -176,8 +235,13 @@ impl System {
         self.run(&["sh", "-ec", script])
     }
 
+    /// Where a relative path of that system is on this computer.
+    pub(super) fn path(&self, path: &str) -> PathBuf {
+        self.root.join(path)
+    }
+
     pub(super) fn has(&self, path: &str) -> bool {
-        self.root.join(path).exists()
+        self.path(path).exists()
     }
 
     /// What a command says there on standard output; the rest is shown.
@@ -196,22 +260,27 @@ impl System {
             command.args(["--mount", "--net", "--pid", "--fork", "--kill-child"]);
             command.args(["sh", "-c", INSIDE]).arg(&self.root);
         }
-        command.args(words);
-        command
-            .env_clear()
-            .env("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
-        command
-            .env("DEBIAN_FRONTEND", "noninteractive")
-            .env("LC_ALL", "C.UTF-8");
-        command.stdin(Stdio::null()).stderr(Stdio::inherit());
-        let output = command.output().context("cannot enter the system")?;
-        let said = String::from_utf8_lossy(&output.stdout).into_owned();
-        ensure!(
-            output.status.success(),
-            "`{}` ended with {}: {said}",
-            words.join(" "),
-            output.status
-        );
-        Ok(said)
+        said_by(command, words)
     }
+}
+
+/// The standard output of `words`, after `command` has entered a system.
+fn said_by(mut command: Command, words: &[&str]) -> Result<String> {
+    command.args(words);
+    command
+        .env_clear()
+        .env("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
+    command
+        .env("DEBIAN_FRONTEND", "noninteractive")
+        .env("LC_ALL", "C.UTF-8");
+    command.stdin(Stdio::null()).stderr(Stdio::inherit());
+    let output = command.output().context("cannot enter the system")?;
+    let said = String::from_utf8_lossy(&output.stdout).into_owned();
+    ensure!(
+        output.status.success(),
+        "`{}` ended with {}: {said}",
+        words.join(" "),
+        output.status
+    );
+    Ok(said)
 }

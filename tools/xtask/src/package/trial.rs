@@ -7,7 +7,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
 
 use super::builder::Builder;
-use super::system::{RELEASE, System};
+use super::system::{DEBIAN_12, DEBIAN_13, Debian, System};
 use crate::{
     build::{self, Driver, Profile},
     command::say,
@@ -41,7 +41,8 @@ dctrl-mdb --help
 runuser -u dctrl -- dctrl-agent --check --config /usr/share/doc/dctrl-agent/examples/agent.toml
 ";
 
-/// Tries the package of the agent, and that of everything if there is one. Returns what was seen.
+/// Tries the package of the agent, and that of everything if there is one, on each release of Debian.
+/// Returns what was seen.
 ///
 /// # Errors
 /// If a step does not go as the manual says.
@@ -50,14 +51,32 @@ pub(super) fn run(builder: &Builder<'_>, agent: &Path, everything: Option<&Path>
     if architecture.is_foreign() {
         setup::cross::emulation(architecture)?;
     }
-    let mut system = System::clean(builder.project, architecture, "try")?;
-    say("Installing the agent's package in a clean Debian 12");
+    let mut tried = json!({"emulated": architecture.is_foreign()});
+    for debian in [DEBIAN_12, DEBIAN_13] {
+        tried[format!("debian_{}", debian.number)] = run_on(debian, builder, agent, everything)?;
+    }
+    if architecture.is_foreign() && everything.is_some() {
+        tried["histories_replayed"] = builder.replay_histories()?.into();
+    }
+    Ok(tried)
+}
+
+fn run_on(
+    debian: Debian,
+    builder: &Builder<'_>,
+    agent: &Path,
+    everything: Option<&Path>,
+) -> Result<Value> {
+    let architecture = builder.architecture;
+    let mut system = System::clean(builder.project, debian, architecture, "try")?;
+    say(&format!(
+        "Installing the agent's package in a clean Debian {}",
+        debian.number
+    ));
     system.script(&system.offer(agent)?)?;
     system.script(CHECK_AGENT)?;
-    let mut tried = json!({"system": RELEASE, "emulated": architecture.is_foreign()});
     let Some(everything) = everything else {
-        tried["sold"] = sell_with_own_nodes(builder, &system)?;
-        return Ok(tried);
+        return Ok(json!({"sold": sell_with_own_nodes(builder, &system)?}));
     };
     say("Installing the package of everything in its place");
     let install = system.offer(everything)?;
@@ -67,17 +86,13 @@ pub(super) fn run(builder: &Builder<'_>, agent: &Path, everything: Option<&Path>
         "the installation does not say how to start the node: {said}"
     );
     require_link(&system.script(&format!("{START} >/dev/null &{ASK_FOR_LINK}"))?)?;
-    tried["sold"] = sell(&system, &builder.programs())?;
+    let sold = sell(&system, &builder.programs())?;
     say("Setting up a node as the manual says, upgrading, removing and purging");
     system.script(SET_UP)?;
     system.script(&install)?;
     remove(&system)?;
-    tried["keys_kept"] = true.into();
-    tried["services"] = services(&mut system, &install, architecture.is_foreign())?;
-    if architecture.is_foreign() {
-        tried["histories_replayed"] = builder.replay_histories()?.into();
-    }
-    Ok(tried)
+    let services = services(&mut system, &install, architecture.is_foreign())?;
+    Ok(json!({"sold": sold, "keys_kept": true, "services": services}))
 }
 
 fn require_link(said: &str) -> Result<()> {
@@ -126,7 +141,7 @@ fn sell(system: &System, programs: &Path) -> Result<Value> {
 }
 
 /// The result that a program has printed last, if it is good.
-fn last_line(said: &str) -> Result<Value> {
+pub(super) fn last_line(said: &str) -> Result<Value> {
     let result = said.lines().last().unwrap_or_default();
     let result: Value = serde_json::from_str(result).with_context(|| said.to_owned())?;
     ensure!(result["ok"] == true, "no can was sold: {result}");

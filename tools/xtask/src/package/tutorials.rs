@@ -4,7 +4,13 @@ use std::process::Command;
 
 use anyhow::{Result, ensure};
 
-use super::{Contents, builder::Builder, control::Version, pack, system::System};
+use super::{
+    Contents,
+    builder::Builder,
+    control::Version,
+    pack,
+    system::{DEBIAN_12, System},
+};
 use crate::{
     architecture::Architecture,
     build::Profile,
@@ -46,12 +52,12 @@ pub(crate) fn follow(project: &Project, journey: &mut Command) -> Result<()> {
         &builder,
         &folder,
         Contents::Everything,
-        &Version::find(project)?,
+        &Version::find(project, None)?,
     )?;
     say("Booting four clean Debian 12 systems");
     let mut systems = Vec::new();
     for name in SERVERS {
-        let mut system = System::clean(project, architecture, name)?;
+        let mut system = System::clean(project, DEBIAN_12, architecture, name)?;
         // A standard installation of Debian has these.
         system.online(&[
             "apt-get",

@@ -166,13 +166,13 @@ pub(super) const STAGES: &[Stage] = &[
     },
     Stage {
         name: "package",
-        about: "the release builds, also for a Raspberry Pi, installed and tried in a clean Debian 12",
+        about: "the release builds, also for a Raspberry Pi, installed and tried on Debian 12 and 13 and in Docker",
         size: Size::Release,
         pace: Pace::Alone,
         is_searched: false,
         checks: |it| {
             let runs = [
-                ("package", ""),
+                ("package", " --image"),
                 ("package::arm64", " --arch arm64"),
                 ("package::armhf", " --arch armhf"),
             ];
@@ -389,6 +389,7 @@ fn campaigns<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
         ("corruption", "campaign corruption --cases 300 --json"),
         ("crash-points", "campaign crash-points --json"),
         ("lightning", "campaign lightning --payments 100 --json"),
+        ("lines", "campaign lines --json"),
         ("reorgs", "campaign reorgs --depths 1,6 --json"),
         ("vends", "campaign vends --vends 100 --json"),
     ];
