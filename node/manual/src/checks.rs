@@ -12,6 +12,7 @@ use crate::{ARTICLES, CONTENTS, DOCS, article::Article};
 /// Tests run in their crate's folder.
 const PROJECT: &str = "../..";
 const PICTURE_BYTES_MAX: usize = 80_000;
+const VOLUNTEERS_WORDS_MAX: usize = 20_000;
 
 /// The project's files that match any of these patterns, with their text.
 fn files(patterns: &[&str]) -> BTreeMap<String, String> {
@@ -76,6 +77,24 @@ fn the_table_of_contents_lists_every_article() {
         unlisted.remove(&format!("docs/{target}"));
     }
     assert!(unlisted.is_empty(), "{:#?}", unlisted.keys());
+}
+
+#[test]
+fn a_volunteers_pages_can_be_read_in_one_evening_and_do_not_speak_of_protocol_versions() {
+    let pages = files(&[
+        "docs/club",
+        "docs/members",
+        "docs/treasurers",
+        "docs/tutorials",
+    ]);
+    let mut count = 0;
+    for (path, text) in pages {
+        let words = Vec::from_iter(text.split_whitespace());
+        let is_current = !words.join(" ").to_lowercase().contains("protocol version");
+        assert!(is_current, "move that from {path} to the upgrade page");
+        count += words.len();
+    }
+    assert!(count <= VOLUNTEERS_WORDS_MAX, "they have {count} words");
 }
 
 #[test]
