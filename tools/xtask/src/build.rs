@@ -162,10 +162,10 @@ pub(crate) fn build(
             long_run.apply(&mut command);
         }
     }
-    say(match profile {
-        _ if has_rocksdb(&programs(project, profile)) => "Building",
-        Profile::Development => "Building; the first build takes 7 to 14 minutes on two cores",
-        Profile::Release => "Building; the first build takes up to an hour on two cores",
+    say(if has_rocksdb(&programs(project, profile)) {
+        "Building"
+    } else {
+        "Building for the first time; docs/contributors/testing.md says how long that takes"
     });
     command.arg("--message-format=json-render-diagnostics");
     progress::request(command.stdout(Stdio::piped()));

@@ -96,7 +96,10 @@ impl Builder<'_> {
         }
         if !self.architecture.is_foreign() {
             match self.profile {
-                Profile::Development => setup::rocksdb::install(self.project)?,
+                Profile::Development => match &self.project.long_run {
+                    Some(long_run) => long_run.apply(&mut cargo),
+                    None => setup::rocksdb::install(self.project)?,
+                },
                 Profile::Release => build::for_release(self.project, &mut cargo)?,
             }
             return Ok(cargo);
