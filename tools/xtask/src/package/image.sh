@@ -63,7 +63,7 @@ dctrl() {
 # The commands of docs/operators/demo.md.
 sell_with_compose() {
     docker compose up --build --detach
-    await Club-Mate curl --location http://127.0.0.1:17004
+    await Club-Mate curl http://127.0.0.1:17004/m/m1
     await '"address"' dctrl --json sale quote --machine m1 --slot A1
     dctrl --json sale quote --machine m1 --slot A1 >/quote.json
     dctrl chain pay "$(jq --raw-output .vend.address /quote.json)" "$(jq --raw-output .vend.price_sats /quote.json)"
