@@ -9,7 +9,7 @@ use super::format::{Step, path};
 use super::player::{Played, Player};
 
 /// The table of each deadline queue, and the protocol version that it is required from.
-pub(super) const DEADLINES: [(&str, u32); 32] = [
+pub(super) const DEADLINES: [(&str, u32); 52] = [
     ("asset-due/", 1),
     ("contract-review/", 1),
     ("deadline/", 1),
@@ -42,6 +42,26 @@ pub(super) const DEADLINES: [(&str, u32); 32] = [
     ("passage-expiry/", 2),
     ("payment-recount/", 2),
     ("text-key-deadline/", 2),
+    ("api-key-expiry/", 3),
+    ("booking-due/", 3),
+    ("booking-leaver/", 3),
+    ("custody-handover/", 3),
+    ("grant-review/", 3),
+    ("partner-round-due/", 3),
+    ("plan-price/", 3),
+    ("provisional-deadline/", 3),
+    ("qualification-due/", 3),
+    ("space-due/", 3),
+    ("tab-cancel/", 3),
+    ("tool-claim-due/", 3),
+    ("tool-free-due/", 3),
+    ("tool-list-due/", 3),
+    ("tool-review-member/", 3),
+    ("tool-review-pass/", 3),
+    ("tool-review-site/", 3),
+    ("tool-session-due/", 3),
+    ("training-review/", 3),
+    ("withheld-deadline/", 3),
 ];
 
 /// The queues that are no longer used, each with the first protocol version without it.
