@@ -351,3 +351,17 @@ fn a_contract_is_shown_to_its_members_and_to_the_staff_of_its_site() {
     crate::sites::grant(&mut all, OPERATOR, "hall", "alice", &["treasurer"]);
     assert!(sees(&all, ALICE));
 }
+
+#[test]
+fn a_member_is_not_erased_while_a_contract_binds_them() {
+    let mut all = two_sites();
+    let id = all.agree(&[BOB, OPERATOR], "", hosting(json!({})));
+    let refusal = all
+        .admits(BOB, "person.erase", &json!({"member_id": "bob"}))
+        .unwrap_err();
+    assert!(refusal.message.contains(&id), "{refusal}");
+    assert_eq!(
+        all.says(BOB, "person.erase", &json!({"member_id": "bob"})),
+        "person.contract"
+    );
+}

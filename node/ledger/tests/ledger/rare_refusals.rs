@@ -1,16 +1,19 @@
 //! Refusals that need a state which no other test comes to.
 
+use dctrl_ledger::query;
+use dctrl_proto::server::LEAP_MS;
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{DebtLimit, Member, MemberRelease, NodeRenew, Refusal, Sats};
 use serde_json::{Value, json};
 
-use crate::clubs::{HOUR, club};
+use crate::clubs::{HOUR, club, merged, rules};
 use crate::common::nodes::{ALPHA, rule};
 use crate::common::payouts::{CAROL, with_payouts};
 use crate::common::{Federation, Key, MACHINE, OPERATOR};
 use crate::decisions::propose;
 use crate::programs::deploy;
-use crate::sites::{BOB, OTTO, bob, machine, two_sites};
+use crate::sites::{BOB, OTTO, bob, machine, owner, two_sites};
+use crate::without_bitcoin::remove_wallet;
 
 /// Orders an action that must be refused.
 #[track_caller]
@@ -173,4 +176,89 @@ fn no_decision_sets_an_impossible_debt_limit_or_releases_a_member_into_the_same_
     let mut all = two_sites();
     assert_eq!(rule(propose(&mut all, OPERATOR, limit)), "debt.sats");
     assert_eq!(rule(propose(&mut all, OPERATOR, release)), "release.home");
+}
+
+#[test]
+fn no_decision_forgives_more_than_one_percent_of_a_price() {
+    let mut all = two_sites();
+    let mut policy = query::decided_genesis(&all.state).policy.unwrap();
+    for (basis_points, code) in [(101, "policy.underpaid"), (100, "")] {
+        policy.money.get_or_insert_default().underpaid_bps_max = basis_points;
+        let result = propose(&mut all, OPERATOR, Kind::Policy(policy.clone()));
+        assert_eq!(result.err().unwrap_or_default().rule, code);
+    }
+}
+
+#[test]
+fn a_duplicate_with_bitcoin_on_its_tab_is_not_merged() {
+    let mut all = club();
+    all.enrol("twin", json!({"terms": {"plan_id": "year"}}));
+    all.fill_tab(1_000);
+    let merge = json!({"member_id": "bob", "into_member_id": "twin"});
+    assert_eq!(
+        all.says(OPERATOR, "membership.merge", &merge),
+        "merge.bitcoin"
+    );
+}
+
+#[test]
+fn applicants_are_asked_only_for_fields_that_members_may_change() {
+    let mut all = club();
+    for (access, code) in [
+        ("Read", "club.field_access"),
+        ("Hidden", "club.field_access"),
+        ("Change", ""),
+    ] {
+        let field =
+            json!({"id": "size", "label": "Size", "access": access, "in_application": true});
+        let fields = json!({"site_id": "hall", "fields": [field]});
+        assert_eq!(all.says(OPERATOR, "club.fields", &fields), code);
+    }
+}
+
+#[test]
+fn the_board_keeps_fifty_notes_about_a_member() {
+    let mut all = club();
+    let note = json!({"member_id": "bob", "text": "Has helped."});
+    all.does_all(
+        OPERATOR,
+        "membership.note",
+        std::iter::repeat_n(note.clone(), 50),
+    );
+    assert_eq!(
+        all.says(OPERATOR, "membership.note", &note),
+        "membership.notes"
+    );
+    all.does(
+        OPERATOR,
+        "membership.note",
+        json!({"member_id": "bob", "remove": 1}),
+    );
+    all.does(OPERATOR, "membership.note", note);
+}
+
+#[test]
+fn after_a_leap_of_the_clock_no_year_is_closed_and_no_plan_is_changed() {
+    let mut all = Federation::with(|genesis| {
+        remove_wallet(genesis);
+        genesis.nodes.truncate(1);
+        genesis.sites = vec![owner("hall", "olga")];
+    });
+    all.does(ALPHA, "keeper.announce", json!({"key": "00".repeat(32)}));
+    let mut club = merged(rules(), json!({"currency": "EUR", "decimals": 2}));
+    club["keepers"] = json!(["node-0"]);
+    all.does(OPERATOR, "club.set", json!({"club": club}));
+    all.enrol("carl", json!({"terms": {"plan_id": "month"}}));
+    all.does(ALPHA, "clock.confirm", json!({"time_ms": all.now_ms}));
+    all.wait(LEAP_MS + HOUR);
+    let close = json!({"site_id": "hall", "year": 2026});
+    let change = json!({"member_id": "carl", "change": {"plan_id": "year"}});
+    assert_eq!(all.says(OPERATOR, "books.close", &close), "books.clock");
+    assert_eq!(
+        all.says(OPERATOR, "membership.change", &change),
+        "membership.clock"
+    );
+    all.does(ALPHA, "clock.confirm", json!({"time_ms": all.now_ms}));
+    all.does(OPERATOR, "books.close", close);
+    all.does(OPERATOR, "membership.change", change);
 }

@@ -2,6 +2,7 @@
 //! After each block the audit compares every pass with what an action would allow.
 
 mod bookings;
+mod bounds;
 mod sessions;
 mod trainings;
 mod visitors;
@@ -109,9 +110,10 @@ impl Shop {
         self.all.does(AGENT, "machine.heartbeat", beat);
     }
 
-    fn report(&mut self, report: ToolReport) {
+    /// The agent's next report.
+    fn numbered(&self, report: ToolReport) -> MachineReport {
         let machine = query::machine(&self.all.state, &"shop".into()).unwrap();
-        let report = MachineReport {
+        MachineReport {
             machine_id: machine.id,
             incarnation: machine.incarnation,
             number: machine.last_report_number + 1,
@@ -119,8 +121,11 @@ impl Shop {
             observed_at_ms: self.all.now_ms,
             tool: Some(report),
             ..MachineReport::default()
-        };
-        self.all.submit(AGENT, &report).unwrap();
+        }
+    }
+
+    fn report(&mut self, report: ToolReport) {
+        self.all.submit(AGENT, &self.numbered(report)).unwrap();
     }
 
     fn tested(&mut self, plug: &str) {

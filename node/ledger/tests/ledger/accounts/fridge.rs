@@ -290,3 +290,15 @@ fn an_unknown_barcode_is_noted_until_a_product_has_it() {
         "barcode.taken"
     );
 }
+
+#[test]
+fn a_guest_gets_no_deposit_back() {
+    let mut all = fridge(json!({}));
+    all.prices();
+    let quote = |basket: &[BasketLine]| json!({"machine_id": "m1", "slot": "A2", "basket": basket});
+    assert_eq!(
+        all.says(MACHINE, "vend.quote", &quote(&[bars(2), empties(1)])),
+        "sale.returned"
+    );
+    all.does(MACHINE, "vend.quote", quote(&[bars(2)]));
+}

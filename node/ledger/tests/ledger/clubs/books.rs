@@ -423,3 +423,34 @@ fn a_change_to_a_yearly_plan_bills_no_month_twice() {
     assert_eq!((&*next.from_on, &*next.plan_name), ("2027-02-01", "Year"));
     assert!((10_950..=11_000).contains(&next.amount), "{}", next.amount);
 }
+
+#[test]
+fn a_donation_receipt_is_not_sent_to_a_member_without_an_email_address() {
+    let mut club = treasury();
+    club.enrol("carl", monthly());
+    let parts = json!({"parts": [{"purpose": "Donation", "member_id": "carl", "amount": 500}]});
+    club.does(OPERATOR, "books.add", line("gift", 500, parts));
+    let receipt = hall(json!({"member_id": "carl", "year": 2027}));
+    assert_eq!(
+        club.says(OPERATOR, "books.send_receipt", &receipt),
+        "books.email"
+    );
+    club.enrol(
+        "carl",
+        merged(monthly(), json!({"details": sealed(&[0, 1])})),
+    );
+    club.does(OPERATOR, "books.send_receipt", receipt);
+}
+
+#[test]
+fn an_operators_receipts_take_up_to_two_gibibytes() {
+    let mut club = treasury();
+    let largest =
+        json!({"attachment": {"digest": "07".repeat(32), "bytes": 8 << 20, "node": "node-0"}});
+    let lines = (0..256).map(|number| line(&format!("l{number}"), -900, largest.clone()));
+    club.does_all(OPERATOR, "books.add", lines);
+    let next = line("next", -900, file());
+    assert_eq!(club.says(OPERATOR, "books.add", &next), "books.room");
+    club.does(OPERATOR, "books.attach", about("l0", json!({})));
+    club.does(OPERATOR, "books.add", next);
+}

@@ -319,3 +319,17 @@ fn after_any_changes_each_day_is_charged_once_at_its_own_price() {
         );
     }
 }
+
+#[test]
+fn an_announced_price_stays_once_it_has_been_billed() {
+    let mut club = daily("month");
+    club.does(OPERATOR, "club.price", price("2027-03-01"));
+    let later = price("2027-05-01");
+    club.sleep_to("2027-02-18", 9);
+    club.admits(OPERATOR, "club.price", &later).unwrap();
+    club.sleep_to("2027-02-19", 9);
+    assert_eq!(
+        club.says(OPERATOR, "club.price", &later),
+        "club.price_billed"
+    );
+}

@@ -121,3 +121,19 @@ fn invoices_that_are_issued_together_share_an_address_and_the_next_one_has_its_o
     assert_eq!(runs, [1, 3], "{addresses:?}");
     assert_ne!(club.file("bob").invoices[0].address, addresses[3]);
 }
+
+#[test]
+fn a_club_changes_its_logo_fifty_times_and_its_other_details_after_that() {
+    let mut club = treasury();
+    let logo = |number: u8| merged(invoicing(json!({})), json!({"logo": hex::encode([number])}));
+    club.does_all(OPERATOR, "club.invoicing", (0..50).map(logo));
+    assert_eq!(
+        club.says(OPERATOR, "club.invoicing", &logo(50)),
+        "club.logos"
+    );
+    club.does(
+        OPERATOR,
+        "club.invoicing",
+        invoicing(json!({"name": "Hall Ltd"})),
+    );
+}

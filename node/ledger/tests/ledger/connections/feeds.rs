@@ -234,3 +234,27 @@ fn a_chat_has_no_address_in_the_ledger_and_only_its_clubs_custodians_send_it() {
     all.set_club(json!({"keepers": ["node-0", "node-2"]}));
     assert_eq!(senders(&all), [1, 0, 1]);
 }
+
+#[test]
+fn a_member_has_fifty_calendar_feeds() {
+    let mut all = club();
+    for name in ["calendar.allow", "workshop.set"] {
+        all.does(OPERATOR, name, json!({"site_id": "hall", "is_on": true}));
+    }
+    let mut feeds = Vec::new();
+    for number in 0..50 {
+        let rules = json!({"name": format!("Saw {number}"), "offline_hours": 24});
+        let tool_id = all.makes(
+            OPERATOR,
+            "tool.set",
+            json!({"site_id": "hall", "rules": rules}),
+        );
+        feeds.push(json!({"site_id": "hall", "tool_id": tool_id, "token_digest": digest(number)}));
+    }
+    all.does_all(BOB, "calendar.set", feeds.iter().cloned());
+    let own = json!({"site_id": "hall", "token_digest": digest(50)});
+    assert_eq!(all.says(BOB, "calendar.set", &own), "calendar.count");
+    let revocation = merged(feeds.remove(0), json!({"token_digest": ""}));
+    all.does(BOB, "calendar.set", revocation);
+    all.does(BOB, "calendar.set", own);
+}

@@ -232,6 +232,7 @@ fn arrears_keep_a_member_out_only_if_the_club_has_chosen_so_and_only_until_they_
         (it.access("bob", BOB), it.due()),
         ("sso.arrears".into(), "s1 all".into())
     );
+    assert_eq!(it.open(BOB, 2), "sso.arrears");
     it.all.transfer(12_000, false);
     assert_eq!(it.access("bob", BOB), "member");
 }

@@ -204,6 +204,11 @@ fn the_shares_of_a_released_genesis_become_contracts_with_protocol_version_1() {
         all.says(ALICE, "contract.notice", &notice),
         "contract.decided"
     );
+    all.upgrade_to(dctrl_proto::protocol_version::NEWEST);
+    assert_eq!(
+        all.says(ALICE, "contract.notice", &notice),
+        "contract.decided"
+    );
 }
 
 #[test]

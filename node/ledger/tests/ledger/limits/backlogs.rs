@@ -3,14 +3,15 @@
 use std::iter::once;
 
 use dctrl_ledger::{StateRead, audit, query};
+use dctrl_proto::protocol_version::NEWEST;
 use dctrl_proto::v1::{Door, PaymentState};
 use prost::Message;
 use serde_json::{Value, json};
 
-use super::records::{hall, upgrade};
+use super::records::{hall, upgrade, upgrade_unaudited};
 use super::{By, key_of, member};
 use crate::common::{Federation, NODES, OPERATOR, in_block, tip};
-use crate::sites::{machine, two_sites_with};
+use crate::sites::{BOB, grant, machine, two_sites, two_sites_with};
 use crate::tabs::{paying, top_up};
 
 /// The work of one queue and one sweep, with room for what else a block does.
@@ -60,7 +61,12 @@ fn many_doors_of_a_large_club_get_their_lists_over_several_blocks() {
 
 #[test]
 fn many_members_who_lose_their_role_leave_a_doors_list_over_several_blocks() {
-    let mut all = hall(2);
+    take_the_role_from_many_members(2, &[]);
+    take_the_role_from_many_members(NEWEST, &["guest"]);
+}
+
+fn take_the_role_from_many_members(version: u32, roles_left: &[&str]) {
+    let mut all = hall(version);
     members_with_fobs(&mut all, 800);
     let fob = |number: usize| {
         let id = format!("member-{}", number % 800);
@@ -75,11 +81,11 @@ fn many_members_who_lose_their_role_leave_a_doors_list_over_several_blocks() {
     assert_eq!(listed(&all, "front"), 3200);
     let grant = |number| {
         let id = format!("member-{number}");
-        let grant = json!({"site_id": "hall", "member_id": id, "roles": []});
+        let grant = json!({"site_id": "hall", "member_id": id, "roles": roles_left});
         all.signed(By::Seed(OPERATOR), "site.grant", &grant)
     };
     let grants: Vec<_> = (0..800).map(grant).collect();
-    all.unaudited(&grants);
+    assert_eq!(all.unaudited(&grants).deferred.len(), 0);
     for queue in ["door-review-member/", "door-review-fob/"] {
         let waiting = all.state.scan(queue.as_bytes(), None, 1);
         assert!(!waiting.is_empty(), "{queue}");
@@ -194,4 +200,45 @@ fn a_payment_that_is_withdrawn_while_the_recount_pauses_is_passed_over() {
     assert!(!all.catch_up().is_empty());
     // Three nodes believe a single report, and those of the fourth are forgotten.
     assert_eq!(all.state.scan(b"reported/", None, 1), []);
+}
+
+#[test]
+fn a_federation_that_skips_version_2_takes_no_cash_until_it_knows_its_debts() {
+    let mut all = two_sites_with(|genesis| genesis.rules = 1);
+    let site = |number: usize| json!({"site": {"id": format!("room-{number}"), "name": "Room", "parent": "hall"}});
+    all.does_all(OPERATOR, "site.set", (0..5000).map(site));
+    upgrade_unaudited(&mut all, NEWEST);
+    all.unaudited(&[]);
+    let cash = json!({"member_id": "bob", "sats": 5000, "reason": "coins"});
+    let action = all.written(OPERATOR, "tab.cash", &cash);
+    let refusal = all.unaudited(&[action]).receipts.remove(0).refusal;
+    assert_eq!(refusal.unwrap().rule, "debt.upgrade");
+    all.catch_up();
+    all.does(OPERATOR, "tab.cash", cash);
+}
+
+#[test]
+fn the_many_api_keys_of_a_former_manager_end_over_several_blocks() {
+    let mut all = two_sites();
+    let rooms = Vec::from_iter((0..15).map(|number| format!("room-{number}")));
+    let site = |id| json!({"site": {"id": id, "name": "Room", "parent": "hall"}});
+    all.does_all(OPERATOR, "site.set", rooms.iter().map(site));
+    assert_eq!(grant(&mut all, OPERATOR, "hall", "bob", &["operator"]), "");
+    let key = |number: usize| {
+        json!({
+            "site_id": "hall", "more_site_ids": rooms, "id": format!("key-{number}"),
+            "topics": ["vend."], "node": "node-0",
+            "token_digest": format!("a{number:063}"), "curve_key": format!("b{number:063}"),
+        })
+    };
+    all.does_all(BOB, "api_key.create", (0..50).map(key));
+    let grants = |all: &Federation| all.state.scan(b"grant/api-key/", None, 1000).len();
+    assert_eq!(grants(&all), 800);
+    let demotion = json!({"site_id": "hall", "member_id": "bob", "roles": ["member"]});
+    all.does_all(OPERATOR, "site.grant", once(demotion));
+    assert!((1..800).contains(&grants(&all)), "{}", grants(&all));
+    all.catch_up();
+    assert_eq!(grants(&all), 0);
+    assert_eq!(query::api_key_subscriptions(&all.state), []);
+    audit::full(&all.state).unwrap();
 }

@@ -3,7 +3,7 @@
 use dctrl_ledger::audience::Reader;
 use dctrl_ledger::{StateRead, admit, query};
 use dctrl_proto::action::body;
-use dctrl_proto::protocol_version::approval;
+use dctrl_proto::protocol_version::{NEWEST, approval};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Contract, GetContractRequest, NodeUpgrade, RefusalCode, VendState};
 use prost::Message;
@@ -25,18 +25,22 @@ pub(super) fn hall(version: u32) -> Federation {
 }
 
 pub(crate) fn upgrade(all: &mut Federation) {
+    upgrade_unaudited(all, 2);
+}
+
+pub(super) fn upgrade_unaudited(all: &mut Federation, rules: u32) {
     let approve = |node: &u8| {
         let body = body(
             &all.cluster,
-            approval(2),
+            approval(rules),
             all.now_ms + 1000,
-            &NodeUpgrade { rules: 2 },
+            &NodeUpgrade { rules },
         );
         all.sign(*node, body.encode_to_vec())
     };
     let approvals: Vec<_> = NODES.iter().map(approve).collect();
     all.unaudited(&approvals);
-    assert_eq!(query::meta(&all.state).rules, 2);
+    assert_eq!(query::meta(&all.state).rules, rules);
 }
 
 fn contract(all: &Federation, id: &str) -> Contract {
@@ -76,7 +80,13 @@ fn sign(all: &mut Federation, manager: usize, json: &Value, padding: usize) -> S
 
 #[test]
 fn a_contract_takes_neither_padded_nor_endless_signatures_but_all_that_it_needs() {
-    let mut all = hall(2);
+    for version in [2, NEWEST] {
+        sign_until_the_contract_is_full(version);
+    }
+}
+
+fn sign_until_the_contract_is_full(version: u32) {
+    let mut all = hall(version);
     let (id, json) = unsigned(&mut all);
     assert_eq!(sign(&mut all, 0, &json, 63_000), "contract.signature_size");
     for manager in 0..32 {
@@ -109,12 +119,18 @@ fn an_honest_node_keeps_an_oversized_record_out_of_protocol_version_1() {
 
 #[test]
 fn a_record_that_version_1_left_oversized_is_never_emitted_again() {
+    for version in [2, NEWEST] {
+        upgrade_with_an_oversized_record(version);
+    }
+}
+
+fn upgrade_with_an_oversized_record(version: u32) {
     let mut all = hall(1);
     let (id, json) = unsigned(&mut all);
     for manager in 0..17 {
         assert_eq!(sign(&mut all, manager, &json, 63_000), "");
     }
-    upgrade(&mut all);
+    upgrade_unaudited(&mut all, version);
     let before = contract(&all, &id);
     assert_eq!(all.says(ALICE, "contract.sign", &json), "limit.record");
     assert_eq!(all.outputs().len(), 1, "only the block's own event");
@@ -177,7 +193,13 @@ fn an_action_that_would_read_without_end_is_stopped_and_refused() {
 
 #[test]
 fn a_machines_queue_is_short_and_who_pays_beyond_it_is_credited() {
-    let mut all = hall(2);
+    for version in [2, NEWEST] {
+        overfill_a_machines_queue(version);
+    }
+}
+
+fn overfill_a_machines_queue(version: u32) {
+    let mut all = hall(version);
     let slot = json!({"machine_id": "m1", "slot": "A1", "product_id": "mate", "capacity": 300});
     all.does(OPERATOR, "slot.set", slot);
     all.does(

@@ -1,7 +1,8 @@
 //! The work that a partner and its guests cause is limited, and nobody can use up a partner alone.
 
 use dctrl_ledger::StateRead;
-use dctrl_proto::v1::Spent;
+use dctrl_proto::proof::{LEAF, SALT_BYTES, commitment, hash};
+use dctrl_proto::v1::{Dispatch, PartnerLetter, RowProof, Spent};
 use prost::Message;
 
 use super::*;
@@ -101,12 +102,16 @@ fn a_partner_delivers_a_limited_number_of_messages_an_hour() {
 
 /// Olga and Otto, with a contract in force with the north.
 fn shared() -> Federation {
+    shared_pair().south
+}
+
+fn shared_pair() -> Pair {
     let (mut north, mut south) = (federation("north", GUEST), two_sites());
     decide(&mut south, agreement("north", &north, 0));
     propose(&mut north, OPERATOR, agreement("south", &south, 0)).unwrap();
     let mut pair = Pair { north, south };
     pair.talk();
-    pair.south
+    pair
 }
 
 #[test]
@@ -169,4 +174,87 @@ fn a_closed_site_refuses_a_guest_who_still_has_the_role() {
         .into_iter()
         .map(|it| it.refusal.unwrap_or_default().rule);
     assert_eq!(Vec::from_iter(rules), ["", "guest.welcome", "door.role"]);
+}
+
+impl Pair {
+    /// The north's nodes certify that they have read everything, and have written so many empty
+    /// messages. Returns the error code of the delivery.
+    fn deliver_empty_messages(&mut self, count: u64) -> String {
+        let Self { north, south } = self;
+        let seen = partner(south);
+        let letter = |number| PartnerLetter { number, kind: None };
+        let dispatch = Dispatch {
+            origin: north.cluster.to_vec(),
+            destination: south.cluster.to_vec(),
+            letters: Vec::from_iter((seen.read + 1..=seen.read + count).map(letter)),
+            read: seen.written,
+            ..Dispatch::default()
+        };
+        // The proof of a state that has only this row.
+        let (key, value) = (dispatch_key(&south.cluster), dispatch.encode_to_vec());
+        let salt = [0; SALT_BYTES];
+        let leaf = [
+            &[LEAF][..],
+            &hash(&[key.as_bytes()]),
+            &commitment(&salt, &value),
+        ]
+        .concat();
+        let mut proof = RowProof {
+            key,
+            present: true,
+            value,
+            salt: salt.to_vec(),
+            cells: vec![leaf],
+            rest: vec![0; 32],
+            certificate: Vec::new(),
+        };
+        let roster = north.signers();
+        let mut header = north.header(&roster);
+        header.state_digest.0 = proof.state_digest().unwrap();
+        proof.certificate = signed(header, &roster, &NODES[..3]).encode();
+        let delivery = PartnerDeliver {
+            origin: dispatch.origin,
+            steps: Vec::new(),
+            proof: Some(proof),
+        };
+        let action = south.action(NODES[0], &delivery);
+        let receipt = south.unaudited(&[action]).receipts.remove(0);
+        receipt.refusal.unwrap_or_default().rule
+    }
+}
+
+#[test]
+fn a_partner_that_has_sent_twenty_thousand_messages_waits_for_the_next_hour() {
+    let mut pair = Pair::new(0);
+    pair.south.wait(3_600_000);
+    for count in [48; 416].into_iter().chain([31, 1]) {
+        assert_eq!(pair.deliver_empty_messages(count), "");
+    }
+    assert_eq!(pair.deliver_empty_messages(1), "partner.busy");
+    pair.south.wait(3_600_000);
+    assert_eq!(pair.deliver_empty_messages(1), "");
+}
+
+#[test]
+fn a_thousand_members_of_one_operator_visit_a_partner() {
+    let (mut pair, visit) = (shared_pair(), json!({"partner_id": "north"}));
+    let ids = Vec::from_iter((0..1000).map(|number| format!("g{number}")));
+    pair.south
+        .does_all(OPERATOR, "member.set", ids.iter().map(|id| member(id)));
+    // The queue to the partner has no room for all of them at once.
+    for group in ids.chunks(250) {
+        let south = &mut pair.south;
+        let visits = Vec::from_iter(
+            group
+                .iter()
+                .map(|id| south.signed(By::Name(id), "visit.begin", &visit)),
+        );
+        let receipts = south.unaudited(&visits).receipts;
+        assert_eq!(receipts.into_iter().find_map(|it| it.refusal), None);
+        assert_eq!(pair.deliver_empty_messages(0), "");
+    }
+    assert_eq!(
+        [BOB, OTTO].map(|by| pair.south.says(by, "visit.begin", &visit)),
+        ["visit.quota", ""]
+    );
 }

@@ -96,6 +96,12 @@ fn a_plans_free_hours_are_used_up_and_come_back_each_month() {
         shop.uses(id, 1, 40);
         assert_eq!(shop.all.bobs().balance, balance);
     }
+    // Each month's count is forgotten after 62 days.
+    for (days, months) in [(30, 2), (2, 1), (31, 0)] {
+        shop.all.wait(days * DAY);
+        let counts = shop.all.state.scan(b"tool-free-minutes/", None, 9);
+        assert_eq!(counts.len(), months);
+    }
 }
 
 #[test]

@@ -212,3 +212,18 @@ fn a_refund_is_not_asked_of_another_account() {
     });
     assert_eq!(waiting, [0, 1]);
 }
+
+#[test]
+fn the_line_of_a_sale_is_not_assigned_to_anything_else() {
+    let world = World::new();
+    sell(&world);
+    world.run();
+    let mut lines = world.lines("Lines").into_iter();
+    let line = lines.find(dctrl_proto::v1::BookLine::is_sale).unwrap();
+    let assignment = json!({"site_id": "hall", "booked_on": line.booked_on, "line_id": line.id, "version": line.version});
+    assert_eq!(
+        world.club().says(OPERATOR, "books.assign", &assignment),
+        "books.sale"
+    );
+    assert_eq!(world.sum(SALES), -250);
+}

@@ -207,3 +207,18 @@ fn a_node_that_stops_being_a_custodian_loses_the_account() {
         assert_eq!(club.says(NODES[0], name, &report), "card.node", "{name}");
     }
 }
+
+#[test]
+fn no_card_is_saved_while_twenty_wait_to_be_removed() {
+    let mut club = club();
+    club.does_all(
+        NODES[0],
+        "card.save",
+        (2..=21).map(|number| card_of("bob", number)),
+    );
+    let next = card_of("bob", 22);
+    assert_eq!(club.says(NODES[0], "card.save", &next), "card.removed");
+    let detached = json!({"site_id": "hall", "member_id": "bob", "card_id": "pm_1"});
+    club.does(NODES[0], "card.detached", detached);
+    club.does(NODES[0], "card.save", next);
+}
