@@ -61,8 +61,8 @@ mod sats;
 pub mod server;
 pub mod side;
 pub mod site;
-#[cfg(feature = "rpc")]
 pub mod sso;
+#[cfg(feature = "rpc")]
 pub mod status;
 pub mod task_list;
 pub mod text;
