@@ -156,7 +156,11 @@ fn move_accounts(scope: &mut Scope<'_>, file: &File, into_id: &MemberId, by_id: 
 fn merge(scope: &mut Scope<'_>, id: &MemberId, into_id: &MemberId, by_id: &MemberId) {
     let (mut file, kept) = (File::of(scope, id), File::of(scope, into_id).membership);
     let first = rebilling::billed_from(scope, &file.club, &kept);
-    let first_in_household = first.max(rebilling::billed_from(scope, &file.club, &file.membership));
+    // An applicant has no first billed day.
+    let is_in_household =
+        file.membership.standing().runs() && !file.membership.payer_id().is_empty();
+    let first_in_household = is_in_household
+        .then(|| first.max(rebilling::billed_from(scope, &file.club, &file.membership)));
     cancel_invoices(scope, &mut file, first);
     move_accounts(scope, &file, into_id, by_id);
     let (before, duplicate) = (file.membership.clone(), &mut file.membership);
@@ -175,12 +179,8 @@ fn merge(scope: &mut Scope<'_>, id: &MemberId, into_id: &MemberId, by_id: &Membe
         "It was merged into another entry.",
     );
     file.close(scope);
-    if before.standing().runs() && !before.payer_id().is_empty() {
-        rebilling::for_household(
-            scope,
-            File::of(scope, before.payer_id()),
-            first_in_household,
-        );
+    if let Some(first) = first_in_household {
+        rebilling::for_household(scope, File::of(scope, before.payer_id()), first);
         dues::review(scope, before.payer_id());
     }
 

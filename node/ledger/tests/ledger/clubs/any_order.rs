@@ -92,6 +92,44 @@ fn happen(club: &mut Federation, (what, who, other, flag, amount): Operation) {
     club.says(by, name, &body);
 }
 
+/// The board changes a membership of any status from some day, or merges it with another.
+fn correct(club: &mut Federation, (what, who, other, flag, amount): Operation) {
+    let people = ["bob", "alice", "kid", "twin"];
+    let today = Zone::default().day(club.now_ms);
+    let day = |days: u64| {
+        today
+            .plus(i64::try_from(days % 120).unwrap() - 30)
+            .to_string()
+    };
+    let plan = ["month", "year"][usize::from(flag)];
+    let (name, body) = match what {
+        0 | 1 => ("membership.merge", json!({"into_member_id": people[other]})),
+        2 => (
+            "membership.change",
+            json!({"change": {"plan_id": plan, "from_on": day(amount)}}),
+        ),
+        3 => (
+            "membership.change",
+            json!({"change": {"payer_id": people[other]}}),
+        ),
+        4 => (
+            "membership.pause",
+            json!({"pause": flag.then(|| json!({"from_on": day(amount % 60), "to_on": day(60 + amount % 60)}))}),
+        ),
+        5 => ("membership.end", json!({"last_on": day(amount)})),
+        6 => ("membership.end", json!({"mistake": true})),
+        _ => (
+            "membership.set",
+            json!({"site_id": "hall", "terms": {"plan_id": plan}, "import_ms": amount}),
+        ),
+    };
+    club.says(
+        OPERATOR,
+        name,
+        &merged(body, json!({"member_id": people[who]})),
+    );
+}
+
 proptest! {
     #![proptest_config(ProptestConfig {
         cases: 24, rng_seed: RngSeed::Fixed(19), failure_persistence: None, ..Default::default()
@@ -111,6 +149,22 @@ proptest! {
         let mut all = club.file("bob").invoices;
         all.retain(|it| it.waived_sats == Sats::ZERO);
         prop_assert!(all.windows(2).all(|two| two[0].site_id != two[1].site_id || two[0].from_on > two[1].to_on), "{all:?}");
+    }
+
+    #[test]
+    #[ignore = "simulation"]
+    fn no_dated_change_and_no_merge_stops_a_node(
+        operations in prop::collection::vec((0..25_u8, 0..4_usize, 0..4_usize, any::<bool>(), 1..4_000_u64), 0..80),
+    ) {
+        let mut club = club_with(json!({"currency": "EUR", "decimals": 2}), json!({"plan_id": "month"}));
+        club.does(OTTO, "club.set", json!({"club": merged(rules(), json!({"site_id": "yard"}))}));
+        club.tip(1);
+        for (what, who, other, flag, amount) in operations {
+            match what.checked_sub(17) {
+                Some(what) => correct(&mut club, (what, who, other, flag, amount)),
+                None => happen(&mut club, (what, who, other, flag, amount)),
+            }
+        }
     }
 }
 

@@ -315,3 +315,18 @@ fn lifting_a_suspension_that_does_not_exist_adds_nothing_to_the_history() {
     club.does(OPERATOR, "member.suspend", of_bob(json!({"lift": true})));
     assert_eq!(history(&club, "bob"), before);
 }
+
+#[test]
+fn a_duplicate_who_has_only_applied_or_was_declined_can_be_merged() {
+    for is_declined in [false, true] {
+        let mut club = club();
+        if is_declined {
+            club.does(OPERATOR, "membership.end", json!({"member_id": "alice"}));
+        }
+        let invoices = club.file("bob").invoices;
+        club.does(OPERATOR, "membership.merge", merge("alice"));
+        assert_eq!(club.record("alice").into_member_id, "bob");
+        assert_eq!(club.record("alice").standing(), Standing::Left);
+        assert_eq!(club.file("bob").invoices, invoices);
+    }
+}
