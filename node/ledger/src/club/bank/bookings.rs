@@ -75,14 +75,16 @@ pub(in crate::club) fn require_part(
 }
 
 /// Refuses to charge a fee unless a direct debit of this member can have come back.
-fn require_chargeable(view: &View<'_>, booking: &BankBooking) -> Result<(), Refusal> {
+fn require_chargeable(view: &View<'_>, club: &Club, booking: &BankBooking) -> Result<(), Refusal> {
     let membership = club_records::membership(view.state, &booking.parts[0].member_id)?;
     let recent = money::recent(view.state, &membership);
     let was_debited = recent
         .iter()
         .any(|one| one.was_returned || one.was_debited_by(&booking.booked_on));
+    // A duplicate stands for another entry in this club's books, but may have joined another club.
+    let is_present = membership.standing().runs() && membership.site_id == club.site_id;
     ensure(
-        was_debited && membership.standing().runs() && membership.open.len() < OPEN_MAX,
+        was_debited && is_present && membership.open.len() < OPEN_MAX,
         || {
             precond(
                 "bank.fee",
@@ -225,7 +227,7 @@ pub(in crate::club) fn require_bookable(
         require_part(view, club, part, it.returned)?;
     }
     if it.charge_fee {
-        require_chargeable(view, it)?;
+        require_chargeable(view, club, it)?;
     }
     Ok(())
 }

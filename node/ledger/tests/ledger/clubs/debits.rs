@@ -5,9 +5,9 @@ use dctrl_proto::v1::{DuesState, MailKind, Standing};
 use serde_json::{Value, json};
 
 use super::bank::{booking, in_euros, monthly, part, treasury};
-use super::{club_with, merged};
+use super::{club_with, merged, rules};
 use crate::common::{Federation, OPERATOR};
-use crate::sites::BOB;
+use crate::sites::{BOB, OTTO};
 
 pub(super) fn invoicing(more: Value) -> Value {
     let plain = json!({"creditor_id": "DE98ZZZ09999999999", "debit_notice_days": 2});
@@ -398,4 +398,37 @@ fn a_direct_debit_after_a_recovery_has_a_number_that_the_bank_has_not_seen() {
         club.makes(OPERATOR, "debit.start", debit("2027-01-17", &["bob.0001"])),
         "1001"
     );
+}
+
+#[test]
+fn a_club_charges_no_fee_to_a_duplicate_who_has_since_joined_another_club() {
+    let mut club = treasury();
+    club.enrol("twin", monthly());
+    let merge = json!({"member_id": "bob", "into_member_id": "twin"});
+    club.does(OPERATOR, "membership.merge", merge);
+    club.book("in", "2027-01-14", json!({}));
+    let yard = json!({"site_id": "yard"});
+    let rules = merged(merged(rules(), in_euros()), yard.clone());
+    club.does(OTTO, "club.set", json!({"club": rules}));
+    club.does(
+        OTTO,
+        "club.invoicing",
+        merged(invoicing(json!({})), yard.clone()),
+    );
+    club.does(
+        BOB,
+        "membership.apply",
+        json!({"site_id": "yard", "plan_id": "month"}),
+    );
+    let terms = json!({"member_id": "bob", "site_id": "yard", "terms": {"plan_id": "month"}});
+    club.does(OTTO, "membership.set", terms);
+    let invoice_id = club.record("bob").open.remove(0);
+    club.does(
+        OTTO,
+        "debit.start",
+        merged(debit("2027-01-17", &[&invoice_id]), yard),
+    );
+    club.sleep_to("2027-01-19", 9);
+    let back = booking("back", "2027-01-19", with_fee(300));
+    assert_eq!(club.says(OPERATOR, "bank.book", &back), "bank.fee");
 }
