@@ -105,6 +105,7 @@ changes! {
     3 Cards: "Members and guests pay by card, and a saved card is charged when an invoice is due."
     3 BillingKeys: "An outside biller gets the same idempotency key for an invoice that a restore has issued again."
     3 Connections: "Members sign in to a club's applications, and the club has a public status, calendar feeds and chat notices."
+    3 HouseholdEnds: "A household is dissolved when its payer leaves, even if leaving lifts a suspension."
     3 ImportBatches: "One action can add or change many members of a club."
     3 LeafDigests: "From the next epoch on, nodes hash each transaction once instead of twice."
 }

@@ -29,6 +29,7 @@ use dctrl_proto::account::books;
 use dctrl_proto::calendar::{Day, Zone};
 use dctrl_proto::v1::{Club, DuesInvoice, MemberId, Membership, SiteId};
 
+use crate::StateRead;
 use crate::club::clubs;
 use crate::core::deadlines::Queue;
 use crate::core::feature::Feature;
@@ -77,6 +78,12 @@ static REVIEWS: Queue = Queue {
 /// A day that the ledger has written.
 pub(crate) fn day(written: &str) -> Day {
     Day::parse(written).expect("a day is as it was written")
+}
+
+/// The membership of somebody in a household. Before [`Change::HouseholdEnds`], a payer's record
+/// could keep somebody who had left, and who has no billing day once they apply to another club.
+fn dependant(state: &dyn StateRead, id: &MemberId) -> Option<Membership> {
+    Some(tables::must(club_records::membership(state, id))).filter(|it| !it.next_on.is_empty())
 }
 
 /// All that concerns one member's dues.
@@ -161,7 +168,11 @@ impl File {
         {
             money::collect(scope, &mut self);
         }
-        status::end_in_time(scope, &mut self);
+        let has_just_ended = status::end_in_time(scope, &mut self);
+        let ends_roles_last = scope.has(Change::HouseholdEnds);
+        if has_just_ended && !ends_roles_last {
+            status::end_roles(scope, &self.membership);
+        }
         if let Some(before) = &before {
             dated::advance(scope, &mut self, before);
         }
@@ -192,6 +203,9 @@ impl File {
         schedule(scope, &self.membership, next_ms);
         for id in &self.membership.family {
             review(scope, id);
+        }
+        if has_just_ended && ends_roles_last {
+            status::end_roles(scope, &self.membership);
         }
     }
 }

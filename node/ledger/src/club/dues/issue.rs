@@ -6,12 +6,10 @@ use dctrl_proto::v1::{
     Refusal, Sats,
 };
 
-use super::{File, day, in_currency, invoices, money};
+use super::{File, day, dependant, in_currency, invoices, money};
 use crate::club::clubs;
 use crate::core::refuse::precond;
 use crate::core::scope::{Change, Scope, View};
-use crate::core::tables;
-use crate::identity::club_records;
 use crate::money::exchange_rates::rates;
 use crate::money::{books, tabs, wallet};
 
@@ -240,8 +238,7 @@ pub(crate) fn follow_payer(
     meant: impl Fn(&str) -> bool,
 ) {
     for id in &payer.family {
-        let one = tables::must(club_records::membership(scope, id));
-        if meant(&one.next_on) {
+        if let Some(one) = dependant(scope, id).filter(|it| meant(&it.next_on)) {
             clubs::keep(
                 scope,
                 &Membership {

@@ -6,12 +6,10 @@
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{Billing, Club, DuesInvoice, MemberId, Membership};
 
-use super::{File, day, invoices, money};
+use super::{File, day, dependant, invoices, money};
 use crate::StateRead;
 use crate::club::clubs;
 use crate::core::scope::Scope;
-use crate::core::tables;
-use crate::identity::club_records;
 
 /// How many invoices are searched. Only ten changes a day can add to them.
 const SEARCHED_MAX: usize = 1_000;
@@ -136,8 +134,7 @@ fn take_off(scope: &mut Scope<'_>, file: &mut File, first: Day) {
     member.rebill_before = unbilled.to_string().max(member.rebill_before.clone());
     member.next_on = first.to_string();
     for id in &member.family {
-        let mut one = tables::must(club_records::membership(scope, id));
-        if day(&one.next_on) <= unbilled {
+        if let Some(mut one) = dependant(scope, id).filter(|it| day(&it.next_on) <= unbilled) {
             let own_first = first.max(first_open_day(scope, &file.club, &one));
             one.next_on = one.next_on.min(own_first.to_string());
             clubs::keep(scope, &one);

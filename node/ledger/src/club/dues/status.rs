@@ -20,8 +20,9 @@ pub(crate) fn enter(
     cause.clone_into(&mut membership.cause);
 }
 
-/// It ends after its last day, and with that of who pays for it. The member's roles go with it.
-pub(super) fn end_in_time(scope: &mut Scope<'_>, file: &mut File) {
+/// Ends a membership after its last day, or with that of the member who pays for it. Returns whether
+/// it has ended since it was last saved.
+pub(super) fn end_in_time(scope: &Scope<'_>, file: &mut File) -> bool {
     if file.membership.standing().runs() {
         let payer = club_records::membership(scope, file.membership.payer_id());
         let payer = payer.ok().filter(|payer| payer.standing().has_ended());
@@ -38,15 +39,16 @@ pub(super) fn end_in_time(scope: &mut Scope<'_>, file: &mut File) {
             );
         }
     }
-    let Membership {
-        member_id, site_id, ..
-    } = &file.membership;
-    if file.membership.standing().has_ended()
-        && club_records::membership(scope, member_id).is_ok_and(|before| before.standing().runs())
-    {
-        people::make_guest(scope, site_id, member_id);
-        people::end_offices(scope, site_id, member_id);
-    }
+    let member = &file.membership;
+    member.standing().has_ended()
+        && club_records::membership(scope, &member.member_id)
+            .is_ok_and(|before| before.standing().runs())
+}
+
+/// Takes away a former member's roles. That can lift a suspension, which reviews the member again.
+pub(super) fn end_roles(scope: &mut Scope<'_>, member: &Membership) {
+    people::make_guest(scope, &member.site_id, &member.member_id);
+    people::end_offices(scope, &member.site_id, &member.member_id);
 }
 
 pub(super) fn conclude(scope: &Scope<'_>, file: &mut File) {

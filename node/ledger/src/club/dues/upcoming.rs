@@ -8,12 +8,10 @@ use dctrl_proto::v1::{
     Club, DuesInvoice, DuesPlan, DuesState, Membership, MembershipTerms, Standing,
 };
 
-use super::{day, invoices, money};
+use super::{day, dependant, invoices, money};
 use crate::StateRead;
 use crate::club::contracts;
 use crate::core::scope::Change;
-use crate::core::tables;
-use crate::identity::club_records;
 
 /// Whether a member has an invoice for this day or a later one, as after a change of plan.
 fn was_billed_since(state: &dyn StateRead, membership: &Membership, first: Day) -> bool {
@@ -134,8 +132,7 @@ impl<'c> Bill<'c> {
             month * u64::from(self.plan.months)
         });
         let mut parts = price * percent(member) * length(days(from));
-        for id in &member.family {
-            let one = tables::must(club_records::membership(state, id));
+        for one in member.family.iter().filter_map(|id| dependant(state, id)) {
             if lasts(&one, from) && day(&one.next_on) < end {
                 let own = days(from.max(day(&one.next_on)));
                 let absent = self.is_dated.then(|| days_absent(&one, own.clone()));

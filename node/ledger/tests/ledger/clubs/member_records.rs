@@ -1,8 +1,11 @@
 //! History, duplicates, the waiting list, documents and requests for erasure.
 
-use super::changes::{daily, of_bob};
+use super::changes::{daily, daily_in, of_bob};
 use super::*;
-use crate::{common::ALICE, sites::BOB};
+use crate::{
+    common::ALICE,
+    sites::{BOB, OTTO},
+};
 
 fn statutes(asks_members: bool) -> Value {
     json!({"site_id": "hall", "id": "statutes", "title": "Statutes", "text": "Be kind.", "asks_members": asks_members})
@@ -329,4 +332,61 @@ fn a_duplicate_who_has_only_applied_or_was_declined_can_be_merged() {
         assert_eq!(club.record("alice").standing(), Standing::Left);
         assert_eq!(club.file("bob").invoices, invoices);
     }
+}
+
+/// Bob has left, and has paid for Alice. The club's former operator had suspended him.
+fn after_a_suspended_payer_has_left(protocol_version: u32) -> Federation {
+    let mut club = daily_in(protocol_version, "month");
+    club.is_audited = protocol_version >= 3;
+    let with_bob = json!({"member_id": "alice", "site_id": "hall", "terms": {"payer_id": "bob"}});
+    let offer = club.makes(OPERATOR, "membership.set", with_bob);
+    club.does(
+        ALICE,
+        "offer.accept",
+        json!({"offer_id": offer.strip_prefix("offer/")}),
+    );
+    club.does(OPERATOR, "membership.end", of_bob(json!({})));
+    club.does(OPERATOR, "member.suspend", of_bob(json!({})));
+    let kind = json!({"site": {"site_id": "hall", "operator_id": "otto"}});
+    let decision = json!({"decision": {"kind": kind, "expires_at_ms": club.now_ms + 60_000}});
+    let id = club.makes(OPERATOR, "decision.propose", decision);
+    club.does(OTTO, "decision.approve", json!({"decision_id": id}));
+    club.sleep_to("2027-02-02", 9);
+    assert_eq!(club.record("alice").standing(), Standing::Left);
+    club
+}
+
+#[test]
+fn a_household_ends_with_a_payer_whom_the_clubs_former_operator_has_suspended() {
+    assert!(
+        after_a_suspended_payer_has_left(3)
+            .record("bob")
+            .family
+            .is_empty()
+    );
+}
+
+#[test]
+fn a_household_that_protocol_version_2_has_left_behind_stops_no_node() {
+    let mut club = after_a_suspended_payer_has_left(2);
+    assert_eq!(club.record("bob").family, ["alice"]);
+    let yard = merged(
+        rules(),
+        json!({"site_id": "yard", "currency": "CAD", "decimals": 2}),
+    );
+    club.does(OTTO, "club.set", json!({"club": yard}));
+    club.does(
+        ALICE,
+        "membership.apply",
+        json!({"site_id": "yard", "plan_id": "month"}),
+    );
+    let again = of_bob(json!({"site_id": "hall", "terms": {"plan_id": "month"}}));
+    club.does(
+        BOB,
+        "membership.apply",
+        json!({"site_id": "hall", "plan_id": "month"}),
+    );
+    club.does(OTTO, "membership.set", again);
+    assert!(club.record("bob").standing().runs());
+    assert_eq!(club.record("alice").next_on, "");
 }

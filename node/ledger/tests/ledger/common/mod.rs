@@ -59,6 +59,8 @@ pub(crate) struct Federation {
     pub(crate) cluster: [u8; 32],
     pub(crate) height: u64,
     pub(crate) now_ms: u64,
+    /// Only a test of what a released version has damaged turns this off.
+    pub(crate) is_audited: bool,
     pub(crate) last: Option<Applied>,
     /// All events that the blocks have emitted so far.
     pub(crate) emitted: Vec<BusBody>,
@@ -87,6 +89,7 @@ impl Federation {
             cluster: dctrl_proto::genesis::cluster_id(&genesis),
             height: 0,
             now_ms: START_MS,
+            is_audited: true,
             last: None,
             emitted: Vec::new(),
             receipt_hash: NO_RECEIPT,
@@ -136,7 +139,9 @@ impl Federation {
         let applied = apply(&self.state, &block);
         let before = self.state.clone();
         self.state.apply(&applied.changes);
-        if let Err(failure) = audit::full(&self.state) {
+        if self.is_audited
+            && let Err(failure) = audit::full(&self.state)
+        {
             panic!("after block {}: {failure}", self.height);
         }
         assert_eq!(applied.state_digest, query::state_digest(&self.state));
