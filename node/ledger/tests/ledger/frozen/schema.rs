@@ -15,7 +15,12 @@ pub(super) const VERSIONS: [&str; 4] = [
 ];
 
 /// The digests of the tables of the released versions. A release adds one.
-const RELEASED: [&str; 3] = ["16860a933162996f", "28806ca7616fd1a0", "f6c6e8dd0aa1b986"];
+const RELEASED: [&str; 4] = [
+    "16860a933162996f",
+    "28806ca7616fd1a0",
+    "f6c6e8dd0aa1b986",
+    "62c91b3b9e67ff82",
+];
 
 /// What the ledger decodes from outside besides payloads.
 const ENVELOPES: [&str; 3] = ["SignedAction", "ActionBody", "Dispatch"];
@@ -66,7 +71,7 @@ fn a_released_action_keeps_the_options_that_the_ledger_obeys() {
         let tags = [Tag::NeedsWallet, Tag::AtMachine].map(|it| one.tags.contains(&it));
         format!("{} {open_to:?} {tags:?} {privacy:?}", one.name)
     });
-    assert_released(&Vec::from_iter(options), "453f40b5ea9be860");
+    assert_released(&Vec::from_iter(options), "93d177d8e7d1a1b9");
 }
 
 #[test]

@@ -24,6 +24,16 @@ fn text_of_protocol_version_2_that_no_history_reaches_is_unchanged() {
     assert_literals_remain(2);
 }
 
+#[test]
+fn blocks_of_protocol_version_3_give_what_they_gave_at_its_release() {
+    replay(3);
+}
+
+#[test]
+fn text_of_protocol_version_3_that_no_history_reaches_is_unchanged() {
+    assert_literals_remain(3);
+}
+
 fn assert_literals_remain(version: u32) {
     // A literal that is listed twice must occur twice.
     let mut gone = list(version, "literals");
