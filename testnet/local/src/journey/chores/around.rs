@@ -120,7 +120,10 @@ async fn search(federation: &Federation, alice: &Phone<'_>) -> Result<String> {
     .await?;
     alice.open("me/search?q=broom").await?;
     let found = alice.browser.read("#facets").await?.replace('\n', ", ");
-    ensure!(found == "All, 1 message, 1 task, 1 item of equipment", "{found}");
+    ensure!(
+        found == "All, 1 message, 1 task, 1 item of equipment",
+        "{found}"
+    );
     alice.open(&flat).await?;
     alice.browser.shows("it is not shared with you").await?;
     ensure!(
