@@ -82,6 +82,9 @@ pub(crate) struct Package {
     /// package, not to run machines.
     #[arg(long)]
     development: bool,
+    /// Compile the programs and what `--try` needs, and pack nothing.
+    #[arg(long, conflicts_with_all = ["try", "image", "json"])]
+    only_compile: bool,
     /// Print the result as one JSON object on the last line.
     #[arg(long)]
     json: bool,
@@ -97,7 +100,7 @@ impl Package {
             !(self.r#try || self.image) || setup::is_root(),
             "--try and --image install the package in a folder that is like a computer: run them as root"
         );
-        let mut version = control::Version::find(project, self.tag.as_deref())?;
+        let version = control::Version::find(project, self.tag.as_deref())?;
         setup::package_tools()?;
         let builder = Builder {
             project,
@@ -112,18 +115,25 @@ impl Package {
             !(self.image && builder.architecture.is_foreign()),
             "an image can only be made for the processor of this computer"
         );
-        builder.build(self.r#try)?;
+        builder.build(self.r#try || self.only_compile)?;
+        if self.only_compile {
+            return Ok(());
+        }
+        self.pack_and_try(&builder, version)
+    }
+
+    fn pack_and_try(&self, builder: &Builder<'_>, mut version: control::Version) -> Result<()> {
         say("Packing");
         if self.development {
             version.text += ".development";
         }
         // Packages of an earlier version go too, so that whoever looks for one finds one.
-        let folder = folder(&builder);
+        let folder = folder(builder);
         empty(&folder)?;
-        let agent = pack(&builder, &folder, Contents::Agent, &version)?;
+        let agent = pack(builder, &folder, Contents::Agent, &version)?;
         let everything = builder.architecture.runs_nodes();
         let everything = everything
-            .then(|| pack(&builder, &folder, Contents::Everything, &version))
+            .then(|| pack(builder, &folder, Contents::Everything, &version))
             .transpose()?;
         let package = everything.as_ref().unwrap_or(&agent);
         let mut result = json!({
@@ -136,7 +146,7 @@ impl Package {
             "agent_bytes": fs::metadata(&agent)?.len(),
         });
         if self.r#try {
-            result["tried"] = trial::run(&builder, &agent, everything.as_deref())?;
+            result["tried"] = trial::run(builder, &agent, everything.as_deref())?;
         }
         let mut files = Vec::from_iter([&agent].into_iter().chain(&everything).cloned());
         if self.image {
@@ -146,7 +156,7 @@ impl Package {
                 builder.architecture.name()
             );
             let file = folder.join(name);
-            let docker = image::Docker::install(&builder)?;
+            let docker = image::Docker::install(builder)?;
             docker.build(package, &file)?;
             if self.r#try {
                 result["tried"]["image"] = docker.sell()?;
@@ -154,7 +164,7 @@ impl Package {
             result["image"] = json!(file);
             files.push(file);
         }
-        result["checksums"] = json!(write_checksums(&builder, &files)?);
+        result["checksums"] = json!(write_checksums(builder, &files)?);
         if self.json {
             println!("{result}");
         } else {

@@ -14,16 +14,16 @@ mod stages;
 mod summary;
 mod targets;
 
-use std::{thread, time::Instant};
+use std::time::Instant;
 
 use anyhow::{Result, ensure};
 use clap::Args;
 
 use self::{
-    check::{Check, Outcome, Prepared},
+    check::Check,
     runner::Runner,
     sizes::{STANDARD, Size},
-    stages::{Context, Pace, STAGES, Stage},
+    stages::{Context, STAGES, Stage},
     summary::Times,
 };
 pub(crate) use stages::JOURNEYS;
@@ -101,7 +101,7 @@ impl Test {
         let prepare = |(stage, check): (&Stage, Check<'_>)| check.prepare(stage.name, stage.pace);
         let checks = plan.into_iter().map(prepare).collect();
         let (runner, preparation) = (Runner::new(project)?, start.elapsed());
-        let outcomes = run_all(&runner, checks);
+        let outcomes = runner.run_all(checks);
         runner.save_durations();
         let times = Times {
             preparation,
@@ -161,23 +161,4 @@ fn plan<'a>(
         );
     }
     Ok(plan)
-}
-
-/// Runs the checks in order. Those in the background run meanwhile, and end before the first
-/// that needs the machine to itself.
-fn run_all(runner: &Runner, checks: Vec<Prepared>) -> Vec<Outcome> {
-    let (alone, shared): (Vec<_>, Vec<_>) =
-        checks.into_iter().partition(|it| it.pace == Pace::Alone);
-    let (background, foreground) = shared
-        .into_iter()
-        .partition(|it| it.pace == Pace::Background);
-    let mut outcomes = thread::scope(|scope| {
-        let background = scope.spawn(|| runner.run(background));
-        let mut outcomes = runner.run(foreground);
-        let background = background.join();
-        outcomes.extend(background.unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
-        outcomes
-    });
-    outcomes.extend(runner.run(alone));
-    outcomes
 }

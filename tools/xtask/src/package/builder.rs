@@ -38,7 +38,8 @@ impl Builder<'_> {
         folder.join(self.profile.folder())
     }
 
-    /// Builds the programs, and with `for_trial` the one that plays a customer.
+    /// Builds the programs. With `for_trial`, it also builds the one that plays a customer, and the
+    /// tests that replay the histories.
     ///
     /// # Errors
     /// If a preparation or the build fails.
@@ -54,7 +55,21 @@ impl Builder<'_> {
         }
         say(&format!("Building for {}", self.architecture.name()));
         execute(&mut cargo)?;
+        if for_trial && self.replays_histories() {
+            execute(self.ledger_tests()?.arg("--no-run"))?;
+        }
         self.mdb_driver(&self.programs())
+    }
+
+    /// Whether the trial replays the histories. On this computer's processor, the tests do that.
+    pub(super) fn replays_histories(&self) -> bool {
+        self.architecture.is_foreign() && self.architecture.runs_nodes()
+    }
+
+    fn ledger_tests(&self) -> Result<Command> {
+        let mut cargo = self.cargo("test")?;
+        cargo.args(["--workspace", "--test", "ledger"]);
+        Ok(cargo)
     }
 
     fn mdb_driver(&self, folder: &Path) -> Result<()> {
@@ -71,10 +86,9 @@ impl Builder<'_> {
     /// # Errors
     /// If a digest differs.
     pub(super) fn replay_histories(&self) -> Result<usize> {
-        let mut cargo = self.cargo("test")?;
-        cargo.args(["--workspace", "--test", "ledger", "--"]);
+        let mut cargo = self.ledger_tests()?;
         say("Replaying the recorded histories");
-        let said = output(cargo.args(HISTORIES).stderr(std::io::stderr()))?;
+        let said = output(cargo.arg("--").args(HISTORIES).stderr(std::io::stderr()))?;
         let passed = Vec::from_iter(said.lines().filter(|line| line.ends_with("... ok")));
         for name in HISTORIES {
             let has_run = passed.iter().any(|line| line.contains(name));

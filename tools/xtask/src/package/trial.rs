@@ -55,7 +55,7 @@ pub(super) fn run(builder: &Builder<'_>, agent: &Path, everything: Option<&Path>
     for debian in [DEBIAN_12, DEBIAN_13] {
         tried[format!("debian_{}", debian.number)] = run_on(debian, builder, agent, everything)?;
     }
-    if architecture.is_foreign() && everything.is_some() {
+    if builder.replays_histories() {
         tried["histories_replayed"] = builder.replay_histories()?.into();
     }
     Ok(tried)

@@ -12,6 +12,8 @@ use super::stages::Pace;
 /// A test, a journey or one run of a tool.
 pub(super) struct Check<'a> {
     pub(super) name: String,
+    /// If it differs from that of its stage.
+    pace: Option<Pace>,
     /// Installs what only this check needs. It is called only if the check was selected.
     prepare: Box<dyn FnOnce() -> Result<Command, Verdict> + 'a>,
 }
@@ -60,8 +62,15 @@ impl<'a> Check<'a> {
         let skipped = |error: Error| Verdict::Skipped(format!("{error:#}"));
         Self {
             name: name.into(),
+            pace: None,
             prepare: Box::new(move || prepare().map_err(skipped)),
         }
+    }
+
+    /// Makes it wait until everything else has ended, whatever the rest of its stage does.
+    pub(super) fn alone(self) -> Self {
+        let pace = Some(Pace::Alone);
+        Self { pace, ..self }
     }
 
     /// Whether the filter is a part of the name. People may type a crate or a journey with either
@@ -73,7 +82,7 @@ impl<'a> Check<'a> {
     pub(super) fn prepare(self, stage: &'static str, pace: Pace) -> Prepared {
         Prepared {
             stage,
-            pace,
+            pace: self.pace.unwrap_or(pace),
             name: self.name,
             command: (self.prepare)(),
         }

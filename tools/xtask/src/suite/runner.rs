@@ -79,9 +79,29 @@ impl Runner {
         }
     }
 
-    /// Runs all the checks, whatever becomes of any of them. A stage begins as soon as the one
-    /// before it leaves room.
-    pub(super) fn run(&self, mut checks: Vec<Prepared>) -> Vec<Outcome> {
+    /// Runs all the checks at their [`Pace`], whatever becomes of any of them.
+    pub(super) fn run_all(&self, mut checks: Vec<Prepared>) -> Vec<Outcome> {
+        let mut take = |pace| Vec::from_iter(checks.extract_if(.., |it| it.pace == pace));
+        let [background, in_turn, meanwhile, alone] =
+            [Pace::Background, Pace::InTurn, Pace::Meanwhile, Pace::Alone].map(&mut take);
+        let mut outcomes = self.run_side_by_side(checks, background);
+        outcomes.extend(self.run_side_by_side(in_turn, meanwhile));
+        outcomes.extend(self.run(alone));
+        outcomes
+    }
+
+    fn run_side_by_side(&self, some: Vec<Prepared>, others: Vec<Prepared>) -> Vec<Outcome> {
+        thread::scope(|scope| {
+            let others = scope.spawn(|| self.run(others));
+            let mut outcomes = self.run(some);
+            let others = others.join();
+            outcomes.extend(others.unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
+            outcomes
+        })
+    }
+
+    /// A stage begins as soon as the one before it leaves room.
+    fn run(&self, mut checks: Vec<Prepared>) -> Vec<Outcome> {
         let cores = thread::available_parallelism().map_or(1, NonZero::get);
         let (sender, ended) = mpsc::channel();
         let (mut outcomes, mut stage) = (Vec::new(), "");
@@ -95,7 +115,7 @@ impl Runner {
                     Pace::PerCore(checks) => (checks * cores, (checks + 1) * cores),
                     // One of them may be waiting for cargo's lock.
                     Pace::Background => (cores + 1, 0),
-                    Pace::Alone => (1, 0),
+                    Pace::InTurn | Pace::Meanwhile | Pace::Alone => (1, 0),
                 };
                 while started - outcomes.len() >= at_once {
                     if watch.has_room() && started - outcomes.len() < when_idle {
@@ -269,5 +289,28 @@ mod tests {
                 .collect(),
         );
         assert!(outcomes.iter().all(|it| it.verdict == Verdict::Passed));
+    }
+
+    #[test]
+    fn builds_run_beside_the_checks_in_turn_and_end_before_what_needs_them() {
+        let folder = tempfile::tempdir().unwrap();
+        let [pipe, built] = ["pipe", "built"].map(|it| folder.path().join(it));
+        crate::command::execute(Command::new("mkfifo").arg(&pipe)).unwrap();
+        let (pipe, built) = (pipe.display(), built.display());
+        let at = |pace, check| Prepared { pace, ..check };
+        let mut needs_build = Command::new("ls");
+        needs_build.arg(built.to_string());
+        let build = format!("timeout 60 tee {pipe} && touch {built}");
+        let checks = vec![
+            (Check::new("sells", needs_build).alone()).prepare("unit", Pace::InTurn),
+            at(
+                Pace::InTurn,
+                shell("waits", &format!("timeout 60 cat {pipe}")),
+            ),
+            at(Pace::Meanwhile, shell("builds", &build)),
+        ];
+        let outcomes = Runner::in_folder(folder.path()).unwrap().run_all(checks);
+        let verdicts = Vec::from_iter(outcomes.iter().map(|it| &it.verdict));
+        assert_eq!(verdicts, [&Verdict::Passed; 3]);
     }
 }

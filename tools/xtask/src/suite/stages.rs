@@ -3,6 +3,7 @@
 use std::{cell::OnceCell, env, path::PathBuf, process::Command, rc::Rc};
 
 use anyhow::{Result, anyhow};
+use clap::ValueEnum;
 
 use super::{
     check::Check,
@@ -11,6 +12,7 @@ use super::{
     sizes::Size,
 };
 use crate::{
+    architecture::Architecture,
     build::{self, Profile, cargo},
     demo,
     project::Project,
@@ -26,6 +28,11 @@ pub(super) enum Pace {
     /// One more than there are cores, while the other stages run. For checks that only compute and
     /// cannot time out; their commands go through [`low_priority`].
     Background,
+    /// One at a time, after the checks above have ended.
+    InTurn,
+    /// One at a time, beside those that run in turn and mostly wait. For long builds, whose commands
+    /// go through [`low_priority`].
+    Meanwhile,
     /// One at a time, after everything else has ended.
     Alone,
 }
@@ -112,7 +119,7 @@ pub(super) const STAGES: &[Stage] = &[
         name: "searches",
         about: "the simulator looks for faults in many more histories",
         size: Size::Release,
-        pace: Pace::Alone,
+        pace: Pace::InTurn,
         is_searched: true,
         checks: searches,
     },
@@ -120,7 +127,7 @@ pub(super) const STAGES: &[Stage] = &[
         name: "upgrade",
         about: "a running federation is upgraded through every release",
         size: Size::Release,
-        pace: Pace::Alone,
+        pace: Pace::InTurn,
         is_searched: false,
         checks: |it| {
             Ok(vec![Check::new(
@@ -133,7 +140,7 @@ pub(super) const STAGES: &[Stage] = &[
         name: "tutorials",
         about: "the manual's tutorials are followed word for word on clean Debian 12 systems",
         size: Size::Release,
-        pace: Pace::Alone,
+        pace: Pace::InTurn,
         is_searched: false,
         checks: |it| {
             let command = it.xtask("journey tutorials --json");
@@ -144,7 +151,7 @@ pub(super) const STAGES: &[Stage] = &[
         name: "campaigns",
         about: "short campaigns of faults against real processes",
         size: Size::Release,
-        pace: Pace::Alone,
+        pace: Pace::InTurn,
         is_searched: true,
         checks: campaigns,
     },
@@ -152,17 +159,28 @@ pub(super) const STAGES: &[Stage] = &[
         name: "podman",
         about: "the tests of containers, with Podman in place of Docker",
         size: Size::Release,
-        pace: Pace::Alone,
+        pace: Pace::InTurn,
         is_searched: false,
         checks: with_podman,
+    },
+    Stage {
+        name: "builds",
+        about: "the release builds compile for each processor",
+        size: Size::Release,
+        pace: Pace::Meanwhile,
+        is_searched: false,
+        checks: release_builds,
     },
     Stage {
         name: "dependencies",
         about: "advisories, licences, bans and sources, by cargo-deny",
         size: Size::Release,
-        pace: Pace::Alone,
+        pace: Pace::Meanwhile,
         is_searched: false,
-        checks: |it| Ok(vec![Check::new("dependencies", it.xtask("deny"))]),
+        checks: |it| {
+            let command = low_priority(&it.xtask("deny"));
+            Ok(vec![Check::new("dependencies", command)])
+        },
     },
     Stage {
         name: "package",
@@ -391,9 +409,26 @@ fn campaigns<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
         ("lightning", "campaign lightning --payments 100 --json"),
         ("lines", "campaign lines --json"),
         ("reorgs", "campaign reorgs --depths 1,6 --json"),
-        ("vends", "campaign vends --vends 100 --json"),
     ];
     let check =
         |(name, arguments)| Check::new(format!("campaign::{name}"), context.xtask(arguments));
-    Ok(runs.map(check).into())
+    // It needs the release build.
+    let vends = check(("vends", "campaign vends --vends 100 --json")).alone();
+    Ok(runs.map(check).into_iter().chain([vends]).collect())
+}
+
+fn release_builds<'a>(context: &'a Context<'a>) -> Result<Vec<Check<'a>>> {
+    let check = |&architecture: &Architecture| {
+        let name = architecture.name();
+        Check::needing(format!("builds::{name}"), move || {
+            // Later, another check might be using apt-get.
+            setup::package_tools()?;
+            if architecture.is_foreign() {
+                setup::cross::tools(architecture)?;
+            }
+            let command = context.xtask(&format!("package --only-compile --arch {name}"));
+            Ok(low_priority(&command))
+        })
+    };
+    Ok(Architecture::value_variants().iter().map(check).collect())
 }
