@@ -146,7 +146,9 @@ impl<'f> User<'f> {
         browser.open("/sign-in/new").submit("Continue", &fields);
         let key = browser.word_after("--day 20000");
         self.cli(&format!("key add {key} --label password {limits}"));
-        let code = browser.follow("I have done that").authenticator_code(0);
+        let code = browser
+            .follow("I have allowed it on another device")
+            .authenticator_code(0);
         browser.submit("Finish", &[("The code", &code)]);
         let codes = browser.text_of("recovery");
         codes.split_whitespace().map(str::to_owned).collect()

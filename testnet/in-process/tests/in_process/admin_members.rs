@@ -273,6 +273,23 @@ fn a_role_is_handed_over_in_one_step() {
 }
 
 #[test]
+fn the_overview_links_to_the_settings_only_for_those_who_can_open_them() {
+    let federation = Federation::start();
+    federation.add_site();
+    let operator = federation.operator();
+    operator.cli("club set alpha --currency EUR");
+    operator.cli("sites grant alpha alice --role member --role treasurer");
+    let (trouble, link) = ("has no data custodian", "(/desk/settings?site=alpha)");
+    let mut admin = operator.browser();
+    admin.open("/desk").assert_shows(trouble).assert_shows(link);
+    let mut treasurer = federation.user("alice").browser();
+    treasurer
+        .open("/desk")
+        .assert_shows(trouble)
+        .assert_lacks(link);
+}
+
+#[test]
 fn more_time_moves_the_due_date_to_the_chosen_day() {
     let federation = start_club();
     let day = Zone::default().day(now_ms()).plus(40).to_string();

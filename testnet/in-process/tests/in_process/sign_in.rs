@@ -27,7 +27,7 @@ fn set_up_with_an_app(phone: &mut Browser) -> String {
         .submit("Continue", &[("New password", PASSWORD)]);
     snapshot!("sign_in_allow", phone);
     phone
-        .follow("That is this browser")
+        .follow("Allow it in this browser")
         .submit("Allow it", &[("How many sats", "2000")]);
     snapshot!("sign_in_app", phone);
     // Each code counts once.

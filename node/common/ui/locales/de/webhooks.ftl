@@ -22,8 +22,8 @@ webhook-sent-by-delivered = { $topics } · gesendet von { $senders } · { $deliv
 
 action-webhook-set = Webhook hinzufügen
     .done = Der Webhook { $id } ist gespeichert.
-action-webhook-switch = Webhook pausieren oder fortsetzen
-    .done = Der Webhook { $id } ist aktualisiert.
+action-webhook-switch = Webhook oder Chat pausieren oder fortsetzen
+    .done = Die Änderung an „{ $id }“ ist gespeichert.
 
 ## Form labels
 

@@ -22,8 +22,8 @@ webhook-sent-by-delivered = { $topics } · sent by { $senders } · { $delivered 
 
 action-webhook-set = Add a webhook
     .done = Saved the webhook { $id }.
-action-webhook-switch = Pause or resume a webhook
-    .done = Updated the webhook { $id }.
+action-webhook-switch = Pause or resume a webhook or chat
+    .done = Saved the change to “{ $id }”.
 
 ## Emails
 

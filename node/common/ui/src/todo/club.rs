@@ -45,7 +45,11 @@ pub(super) async fn list<S: Source>(
         let names = source
             .names(entries.iter().map(|(id, _)| (*id).clone()).collect())
             .await?;
-        let settings = format!("/desk/settings?site={site_id}");
+        // Those who cannot open the settings get no link.
+        let settings = match person.sites(Permission::Manage).contains(&site_id) {
+            true => format!("/desk/settings?site={site_id}"),
+            false => String::new(),
+        };
         for (id, what) in entries {
             let path = if id.is_empty() {
                 settings.clone()

@@ -128,8 +128,8 @@ fn admit(site: &Site, key: &[u8; 32], proof: &[u8]) -> Markup {
         p { (t!("set-up-allow-it-on-device")) }
         p class="sum" id="code" { (code) }
         div class="acts" {
-            a class="act" id="allowed" href=(PATH) { (t!("set-up-i-have-done-that")) }
-            a class="act second" id="here" href={"/me/account?here=yes&code=" (code)} { (t!("set-up-that-is-this-browser")) }
+            a class="act" id="here" href={"/me/account?here=yes&code=" (code)} { (t!("set-up-that-is-this-browser")) }
+            a class="act second" id="allowed" href=(PATH) { (t!("set-up-i-have-done-that")) }
         }
         details {
             summary { (t!("pairing-by-command-line")) }
