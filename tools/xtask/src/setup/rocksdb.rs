@@ -76,6 +76,8 @@ struct Recipe {
     /// Its folder in the cache. Count up the number when you change how it is compiled.
     name: &'static str,
     optimisation: &'static str,
+    /// Options for LLVM, if the compiler is Clang.
+    llvm: &'static [&'static str],
     /// Fewer units take less time in all, but more memory: up to 2 GB each.
     units: usize,
     minutes: &'static str,
@@ -84,26 +86,36 @@ struct Recipe {
 const DEVELOPMENT: Recipe = Recipe {
     name: "rocksdb-unoptimised-2",
     optimisation: "-O0",
+    llvm: &[],
     units: 2,
     minutes: "two",
 };
 
 const LONG_RUN: Recipe = Recipe {
-    name: "rocksdb-long-run-1",
+    name: "rocksdb-long-run-2",
     optimisation: "-O1",
+    // Most of the optimiser's time would go into code that it has inlined.
+    llvm: &[
+        "-inline-threshold=10",
+        "-inlinehint-threshold=10",
+        "-fast-isel",
+    ],
     units: 2,
-    minutes: "four",
+    minutes: "three",
 };
 
 const RELEASE: Recipe = Recipe {
     name: "rocksdb-2",
     optimisation: "-O2",
+    llvm: &[],
     units: 20,
     minutes: "eight",
 };
 
+const CLANG: &str = "clang++";
+
 fn quickest_compiler() -> &'static str {
-    if exists("clang++") { "clang++" } else { "c++" }
+    if exists(CLANG) { CLANG } else { "c++" }
 }
 
 /// Makes sure that the library for development is where the build looks for it.
@@ -241,6 +253,9 @@ impl Sources {
             .arg(&source)
             .arg("-o")
             .arg(&unfinished);
+        if self.compiler == CLANG {
+            command.args(self.recipe.llvm.iter().flat_map(|it| ["-mllvm", it]));
+        }
         output(&mut command)?;
         fs::rename(unfinished, object)?;
         fs::remove_file(source)?;
