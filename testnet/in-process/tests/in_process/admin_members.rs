@@ -1,10 +1,12 @@
 //! The admin pages about a club and its members.
 
+use std::fs;
+
 use dctrl_host::clock::now_ms;
 use dctrl_in_process::{Browser, Federation, snapshot};
 use dctrl_proto::calendar::Zone;
 
-use crate::club::{start_club, time_zone};
+use crate::club::{found_club, start_club, time_zone};
 
 /// As a German spreadsheet saves it, with one faulty row and a column that is not recognised.
 const LIST: &str = "Nr.;Vorname;Nachname;Kontakt;Eintritt;Beitragsart;Schuhgröße\r\n\
@@ -274,12 +276,16 @@ fn a_role_is_handed_over_in_one_step() {
 
 #[test]
 fn the_overview_links_to_the_settings_only_for_those_who_can_open_them() {
-    let federation = Federation::start();
-    federation.add_site();
+    let mut federation = Federation::start();
+    let file = federation.path("node-1/node.toml");
+    federation.while_stopped(0, || {
+        let settings = fs::read_to_string(&file).unwrap();
+        fs::write(&file, settings.rsplit_once("\n[mail]").unwrap().0).unwrap();
+    });
+    let federation = found_club(federation);
     let operator = federation.operator();
-    operator.cli("club set alpha --currency EUR");
     operator.cli("sites grant alpha alice --role member --role treasurer");
-    let (trouble, link) = ("has no data custodian", "(/desk/settings?site=alpha)");
+    let (trouble, link) = ("Emails are waiting", "(/desk/settings?site=alpha)");
     let mut admin = operator.browser();
     admin.open("/desk").assert_shows(trouble).assert_shows(link);
     let mut treasurer = federation.user("alice").browser();
