@@ -5,10 +5,6 @@ use std::process::Command;
 use anyhow::{Context, Result};
 use clap::ValueEnum;
 
-/// Debian's compiler, which has the standard library of every architecture. The compiler of rustup
-/// cannot use those libraries.
-pub(crate) const DEBIAN_RUSTC: &str = "/usr/bin/rustc";
-
 /// A processor architecture, by Debian's name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum Architecture {
@@ -99,7 +95,6 @@ impl Architecture {
         let setting = |name| format!("CARGO_TARGET_{}_{name}", target.to_uppercase());
         cargo
             .args(["--target", self.triple()])
-            .env("RUSTC", DEBIAN_RUSTC)
             .env(setting("LINKER"), self.tool("gcc"))
             .env(setting("RUNNER"), self.emulator())
             .env(format!("PKG_CONFIG_{target}"), self.tool("pkg-config"));

@@ -55,7 +55,9 @@ pub(crate) fn cargo(project: &Project) -> Command {
     let mut command = Command::new(cargo);
     command
         .current_dir(&project.root)
-        .env("CARGO_TARGET_DIR", &project.target);
+        .env("CARGO_TARGET_DIR", &project.target)
+        // With huge pages the compiler is quicker, but needs more memory.
+        .env("MALLOC_CONF", "thp:always,metadata_thp:always");
     for (name, _) in env::vars_os() {
         let prefixes = ["CARGO_PKG_", "CARGO_MANIFEST_"];
         if prefixes
@@ -155,12 +157,8 @@ pub(crate) fn build(
     command.args(arguments).arg("--workspace");
     if profile == Profile::Release {
         for_release(project, command.arg("--release"))?;
-    } else {
-        // With huge pages the compiler is quicker, but needs more memory.
-        command.env("MALLOC_CONF", "thp:always,metadata_thp:always");
-        if let Some(long_run) = &project.long_run {
-            long_run.apply(&mut command);
-        }
+    } else if let Some(long_run) = &project.long_run {
+        long_run.apply(&mut command);
     }
     say(if has_rocksdb(&programs(project, profile)) {
         "Building"

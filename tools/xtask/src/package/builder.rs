@@ -118,7 +118,7 @@ impl Builder<'_> {
             }
             return Ok(cargo);
         }
-        setup::cross::tools(self.architecture)?;
+        setup::cross::tools(self.architecture)?.apply(&mut cargo);
         self.architecture.cross_build(&mut cargo);
         if self.architecture.runs_nodes() {
             let rocksdb = setup::rocksdb::cross(self.project, self.architecture)?;

@@ -63,6 +63,7 @@ fn build(project: &Project, commit: &str, folder: &Path) -> Result<()> {
         .current_dir(&source)
         .env("CARGO_TARGET_DIR", &target)
         .env("CARGO_BUILD_BUILD_DIR", &project.target)
+        .env("CARGO_INCREMENTAL", "0")
         .env("RUSTC_WORKSPACE_WRAPPER", &wrapper)
         .args(["build", "--workspace", "--config"])
         .arg(project.root.join(".cargo/config.toml"));

@@ -105,10 +105,10 @@ const LONG_RUN: Recipe = Recipe {
 };
 
 const RELEASE: Recipe = Recipe {
-    name: "rocksdb-2",
+    name: "rocksdb-3",
     optimisation: "-O2",
     llvm: &[],
-    units: 20,
+    units: 6,
     minutes: "eight",
 };
 
