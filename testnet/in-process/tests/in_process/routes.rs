@@ -1,4 +1,5 @@
-//! Every page has a snapshot, and every action that people sign has a page.
+//! Every page has a snapshot, its help link has an article, and every action
+//! that people sign has a page.
 //!
 //! A router cannot list its routes, so they are read from the source of `node/web`.
 
@@ -79,6 +80,21 @@ fn get_routes(sources: &[(PathBuf, String)]) -> Vec<String> {
         }
     }
     routes
+}
+
+#[test]
+fn every_article_that_a_page_links_to_is_in_the_manual() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let sources = read_all(&root.join("node/web/src"), "rs");
+    let calls = (sources.iter()).flat_map(|(_, source)| source.split(".help(").skip(1));
+    let articles = Vec::from_iter(calls.map(|rest| rest.split('"').nth(1).unwrap()));
+    assert!(articles.contains(&"club/members"), "{articles:?}");
+    for article in articles {
+        assert!(
+            root.join(format!("docs/{article}.md")).exists(),
+            "{article}"
+        );
+    }
 }
 
 #[test]
