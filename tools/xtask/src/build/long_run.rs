@@ -20,16 +20,29 @@ pub(crate) const VARIABLE: &str = "DCTRL_LONG_RUN";
 const CONFIG: &str = ".cargo/long-run.toml";
 
 /// Count up the number when you change the script.
-const NAME: &str = "long-run-5";
+const NAME: &str = "long-run-6";
 
 /// LLVM only inlines small functions and tidies up, which takes half the time of its usual passes
 /// and gives nearly their speed. Below level 2, a crate would call its dependencies' unoptimised
 /// copies of generic code. `dctrl_proto` has level 1 all the same, so that others call its copies.
 /// An incremental build would inline less, and could reuse little of a single unit.
 ///
+/// Other crates become incremental when they are compiled a second time, because most never are.
+///
 /// A run starts thousands of programs, which is quicker if they need no relocation.
 /// Debian's `sh` would drop cargo's environment variables that have a hyphen in their name.
 const SCRIPT: &str = r#"#!/usr/bin/env bash
+unit= folder=
+for argument; do
+    case $argument in
+    metadata=*) unit=${argument#*=} ;;
+    incremental=*) folder=${argument#*=} ;;
+    esac
+done
+if [[ -d $folder && ! -e $folder/compiled-$unit ]]; then
+    : >"$folder/compiled-$unit"
+    set -- "${@/#incremental=*/save-temps=no}"
+fi
 case " $* " in
 *" --test "* | *" --cfg test "* | *" --crate-type bin "*)
     exec clippy-driver "$@" --cap-lints warn -Crelocation-model=static ;;
@@ -98,6 +111,15 @@ mod tests {
         let own_level = wrapped("dctrl_ledger", &["-C", "opt-level=3"]);
         assert_eq!(own_level, "rustc -C opt-level=3");
         assert_eq!(wrapped("dctrl_web", &["lib.rs"]), "rustc lib.rs");
+    }
+
+    #[test]
+    fn a_crate_is_incremental_from_its_second_build_on() {
+        let folder = tempfile::tempdir().unwrap();
+        let flag = format!("incremental={}", folder.path().display());
+        let is_incremental = |unit| wrapped("dctrl_web", &[unit, &flag]).contains(&flag);
+        let builds = ["metadata=a", "metadata=b", "metadata=a", "metadata=a"];
+        assert_eq!(builds.map(is_incremental), [false, false, true, true]);
     }
 
     #[test]
