@@ -29,7 +29,7 @@ use crate::{
 macro_rules! register {
     ($($($method:ident $(::<$action:ty>)? ($($argument:expr),* $(,)?)).+;)+) => {
         #[allow(unused_imports, reason = "each declaration uses only some of these")]
-        #[cfg_attr(test, allow(dead_code))]
+        #[cfg_attr(test, allow(dead_code, reason = "unit tests register nothing"))]
         fn declare(registry: &mut $crate::registry::Registry) {
             use axum::routing::{any, get, post};
             use dctrl_proto::{site::Permission, v1};
@@ -40,7 +40,7 @@ macro_rules! register {
             };
             $(registry $(.$method $(::<$action>)? ($($argument),*))+;)+
         }
-        // No unit test needs the pages, and compiling them again would take half a minute.
+        // No unit test needs the pages, so they are not compiled a second time.
         #[cfg(not(test))]
         ::inventory::submit!($crate::registry::Declaration(file!(), declare));
     };
