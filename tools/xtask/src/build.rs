@@ -6,6 +6,7 @@ mod progress;
 use std::{
     env,
     ffi::OsString,
+    fs,
     io::BufReader,
     path::{Path, PathBuf},
     process::{Command, Stdio},
@@ -55,9 +56,12 @@ pub(crate) fn cargo(project: &Project) -> Command {
     let mut command = Command::new(cargo);
     command
         .current_dir(&project.root)
-        .env("CARGO_TARGET_DIR", &project.target)
-        // With huge pages the compiler is quicker, but needs more memory.
-        .env("MALLOC_CONF", "thp:always,metadata_thp:always");
+        .env("CARGO_TARGET_DIR", &project.target);
+    let meminfo = fs::read_to_string("/proc/meminfo").unwrap_or_default();
+    let cores = thread::available_parallelism().map_or(1, usize::from);
+    if has_room_for_huge_pages(&meminfo, cores) {
+        command.env("MALLOC_CONF", "thp:always,metadata_thp:always");
+    }
     for (name, _) in env::vars_os() {
         let prefixes = ["CARGO_PKG_", "CARGO_MANIFEST_"];
         if prefixes
@@ -68,6 +72,13 @@ pub(crate) fn cargo(project: &Project) -> Command {
         }
     }
     command
+}
+
+/// With huge pages the compiler is quicker, but it then needs up to 5 GB for one crate.
+fn has_room_for_huge_pages(meminfo: &str, cores: usize) -> bool {
+    let total = meminfo.lines().find_map(|it| it.strip_prefix("MemTotal:"));
+    let kilobytes = total.and_then(|it| it.split_whitespace().next()?.parse::<usize>().ok());
+    kilobytes.is_some_and(|it| it / cores >= 6_000_000)
 }
 
 /// Between the flags in `CARGO_ENCODED_RUSTFLAGS`.
@@ -212,7 +223,7 @@ pub(crate) fn without_paths(project: &Project) -> OsString {
 }
 
 fn has_rocksdb(folder: &Path) -> bool {
-    std::fs::read_dir(folder.join("deps")).is_ok_and(|entries| {
+    fs::read_dir(folder.join("deps")).is_ok_and(|entries| {
         entries.filter_map(Result::ok).any(|entry| {
             entry
                 .file_name()
@@ -289,4 +300,17 @@ pub(crate) fn core_benches(project: &Project, arguments: &[String]) -> Result<()
             .args(["bench", "--workspace", "--bench", "*", "--"])
             .args(arguments),
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_computer_with_much_memory_for_each_core_gets_huge_pages() {
+        let meminfo = "MemTotal:       16373452 kB\nMemFree:         1204916 kB\n";
+        assert!(has_room_for_huge_pages(meminfo, 2));
+        assert!(!has_room_for_huge_pages(meminfo, 4));
+        assert!(!has_room_for_huge_pages("", 1));
+    }
 }

@@ -109,7 +109,7 @@ const RELEASE: Recipe = Recipe {
     optimisation: "-O2",
     llvm: &[],
     units: 6,
-    minutes: "eight",
+    minutes: "five",
 };
 
 const CLANG: &str = "clang++";
