@@ -61,7 +61,9 @@ pub(crate) fn tools(architecture: Architecture) -> Result<Rust> {
 fn packages(architecture: Architecture, rust: Rust) -> Vec<String> {
     let foreign = |package| format!("{package}:{}", architecture.name());
     let prefix = architecture.tool("").replace('_', "-");
-    let mut packages = Vec::from(["libpcsclite-dev", "libsodium-dev", "pkgconf"].map(foreign));
+    // Under QEMU, programs do not find the cross compiler's own copy of libstdc++.
+    let libraries = ["libpcsclite-dev", "libsodium-dev", "libstdc++6", "pkgconf"];
+    let mut packages = Vec::from(libraries.map(foreign));
     packages.push(format!("g++-{}", prefix.trim_end_matches('-')));
     packages.push("qemu-user-static".to_owned());
     if rust == Rust::Debian {
@@ -101,6 +103,7 @@ mod tests {
             let packages = packages(Architecture::Arm64, rust);
             let has = |name| packages.iter().any(|it| it == name);
             assert!(has("g++-aarch64-linux-gnu") && has("libsodium-dev:arm64"));
+            assert!(has("libstdc++6:arm64"), "packing runs the programs");
             assert_eq!(has("rustc-web"), expected);
             assert_eq!(has("libstd-rust-web-dev:arm64"), expected);
             let mut cargo = Command::new("cargo");
