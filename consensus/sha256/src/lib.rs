@@ -5,7 +5,9 @@
 //!
 //! It is a crate of its own so that it can be optimised in development builds too.
 
+#[cfg(any(target_arch = "x86_64", target_arch = "aarch64"))]
 mod constants;
+#[cfg(any(target_arch = "x86_64", target_arch = "aarch64"))]
 mod lanes;
 #[cfg(target_arch = "x86_64")]
 mod pair;
