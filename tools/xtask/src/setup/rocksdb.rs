@@ -26,10 +26,12 @@ use crate::{
 /// Where `.cargo/config.toml` looks, below the root of the checkout. Cargo notices another
 /// library by another path only: whoever changes how it is compiled counts up the number
 /// in both files.
-const EXPECTED: &str = "target/rocksdb-unoptimised-2";
+const EXPECTED: &str = "target/rocksdb-unoptimised-3";
 const LIBRARY: &str = "librocksdb.a";
 /// What the crate replaces by a file of its own.
 const VERSION_FILE: &str = "util/build_version.cc";
+/// Besides its own text, a file takes about as long to compile as this many bytes.
+const FILE_OVERHEAD: u64 = 15_000;
 
 /// The beginnings of the paths that nothing links. The linker says so if that changes.
 const UNUSED: [&str; 20] = [
@@ -84,7 +86,7 @@ struct Recipe {
 }
 
 const DEVELOPMENT: Recipe = Recipe {
-    name: "rocksdb-unoptimised-2",
+    name: "rocksdb-unoptimised-3",
     optimisation: "-O0",
     llvm: &[],
     units: 2,
@@ -92,7 +94,7 @@ const DEVELOPMENT: Recipe = Recipe {
 };
 
 const LONG_RUN: Recipe = Recipe {
-    name: "rocksdb-long-run-2",
+    name: "rocksdb-long-run-3",
     optimisation: "-O1",
     // Most of the optimiser's time would go into code that it has inlined.
     llvm: &[
@@ -105,7 +107,7 @@ const LONG_RUN: Recipe = Recipe {
 };
 
 const RELEASE: Recipe = Recipe {
-    name: "rocksdb-3",
+    name: "rocksdb-4",
     optimisation: "-O2",
     llvm: &[],
     units: 6,
@@ -201,7 +203,10 @@ impl Sources {
 
     fn compile(&self, folder: &Path) -> Result<()> {
         let list = fs::read_to_string(self.rocksdb.join("rocksdb_lib_sources.txt"))?;
-        let mut parts = parts(&list, self.recipe.units);
+        let size = |file| fs::metadata(self.rocksdb.join("rocksdb").join(file)).map(|it| it.len());
+        let files = needed(&list).map(|file| Ok((file, size(file)?)));
+        let files: Vec<_> = files.collect::<Result<_>>()?;
+        let mut parts = parts(&files, self.recipe.units);
         parts.push("#include \"build_version.cc\"\n".to_owned());
         let objects: Vec<PathBuf> = (0..parts.len())
             .map(|at| folder.join(format!("{at}.o")))
@@ -273,18 +278,26 @@ fn package(metadata: &Metadata, name: &str) -> Result<(String, PathBuf)> {
     Ok((found.version.to_string(), folder.into()))
 }
 
-/// Divides the files among so many sources, which include them.
-fn parts(list: &str, units: usize) -> Vec<String> {
-    let files = list.lines().map(str::trim);
-    let files = files.filter(|file| !file.is_empty() && *file != VERSION_FILE);
-    let lines: Vec<String> = files
+/// The files of the crate's list that we compile.
+fn needed(list: &str) -> impl Iterator<Item = &str> {
+    list.lines()
+        .map(str::trim)
+        .filter(|file| !file.is_empty() && *file != VERSION_FILE)
         .filter(|file| !UNUSED.iter().any(|it| file.starts_with(it)))
-        .map(|file| format!("#include \"rocksdb/{file}\"\n"))
-        .collect();
-    lines
-        .chunks(lines.len().div_ceil(units))
-        .map(<[String]>::concat)
-        .collect()
+}
+
+/// Divides files of the given sizes among so many sources, which include them and take about
+/// equally long. Neighbours stay together, because they share their headers.
+fn parts(files: &[(&str, u64)], units: usize) -> Vec<String> {
+    let total: u64 = files.iter().map(|(_, size)| size + FILE_OVERHEAD).sum();
+    let mut parts = vec![String::new(); units];
+    let mut before = 0;
+    for (file, size) in files {
+        let part = before * units as u64 / total;
+        parts[part as usize] += &format!("#include \"rocksdb/{file}\"\n");
+        before += size + FILE_OVERHEAD;
+    }
+    parts
 }
 
 /// Complete or not there at all.
@@ -324,12 +337,16 @@ mod tests {
     }
 
     #[test]
-    fn every_file_is_compiled_once_unless_it_is_replaced_or_unused() {
-        let list: String = (0..40).map(|at| format!("db/{at}.cc\n")).collect();
-        let parts = parts(&format!("{list}{VERSION_FILE}\ntools/dump.cc\n\n"), 3);
-        assert_eq!(parts.len(), 3);
-        let all = parts.concat();
-        assert_eq!(all.lines().count(), 40);
-        assert!(all.contains("#include \"rocksdb/db/39.cc\"") && !all.contains(VERSION_FILE));
+    fn a_file_is_compiled_unless_it_is_replaced_or_unused() {
+        let list = format!("db/a.cc\n{VERSION_FILE}\ntools/dump.cc\n\n util/b.cc\n");
+        assert_eq!(Vec::from_iter(needed(&list)), ["db/a.cc", "util/b.cc"]);
+    }
+
+    #[test]
+    fn a_large_file_counts_as_several_small_ones() {
+        let files = [("a", 2 * FILE_OVERHEAD), ("b", 0), ("c", 0), ("d", 0)];
+        let line = |file| format!("#include \"rocksdb/{file}\"\n");
+        let expected = [line("a"), ["b", "c", "d"].map(line).concat()];
+        assert_eq!(parts(&files, 2), expected);
     }
 }
