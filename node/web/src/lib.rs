@@ -37,6 +37,7 @@ mod common;
 mod community;
 mod federation;
 mod forms;
+mod handlers;
 mod hosting;
 mod identity;
 mod money;

@@ -9,7 +9,7 @@ use std::{
     sync::{Arc, LazyLock},
 };
 
-use axum::{Router, routing::MethodRouter};
+use axum::Router;
 use dctrl_proto::{
     action::{Description, Payload},
     v1::{Refusal, SearchHit},
@@ -22,6 +22,7 @@ use crate::{
     admin::{Admin, menu::Group, people::Person},
     club::member::Profile,
     common::current_user::CurrentUser,
+    handlers::Handlers,
 };
 
 /// Declares what a file adds to the site. Each statement calls a method of [`Registry`], and may
@@ -31,10 +32,10 @@ macro_rules! register {
         #[allow(unused_imports, reason = "each declaration uses only some of these")]
         #[cfg_attr(test, allow(dead_code, reason = "unit tests register nothing"))]
         fn declare(registry: &mut $crate::registry::Registry) {
-            use axum::routing::{any, get, post};
             use dctrl_proto::{site::Permission, v1};
             use $crate::{
                 admin::menu::Group,
+                handlers::{any, get, post},
                 registry::MyPage,
                 signing::{composed, submit, with_file},
             };
@@ -64,7 +65,6 @@ pub(crate) static REGISTRY: LazyLock<Registry> = LazyLock::new(|| {
 });
 
 type Path = &'static str;
-type Handlers = MethodRouter<Arc<AppState>>;
 /// Returns a text in the current visitor's language.
 type Text = fn() -> String;
 /// Decides whether a link is shown. The page's handler must still check permissions.
@@ -112,13 +112,13 @@ pub(crate) struct Registry {
 impl Registry {
     /// Adds a route that needs no sign-in.
     pub(crate) fn public<'a>(&mut self, path: &'a str, handlers: Handlers) -> Page<'_, 'a> {
-        self.public_routes = take(&mut self.public_routes).route(path, handlers);
+        self.public_routes = take(&mut self.public_routes).route(path, handlers.0);
         self.path(path)
     }
 
     /// Adds a route for members who are signed in, including staff.
     pub(crate) fn member<'a>(&mut self, path: &'a str, handlers: Handlers) -> Page<'_, 'a> {
-        self.member_routes = take(&mut self.member_routes).route(path, handlers);
+        self.member_routes = take(&mut self.member_routes).route(path, handlers.0);
         self.path(path)
     }
 

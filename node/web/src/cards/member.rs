@@ -30,7 +30,7 @@ const DUES_PATH: &str = "/me/dues";
 const AMOUNT_MAX: u64 = 99_999_999;
 
 register! {
-    member("/me/card/{site}/{purpose}", post(pay).get(start_again)).under("/me");
+    member("/me/card/{site}/{purpose}", get(start_again).post(pay)).under("/me");
     member("/me/card/{site}/{purpose}/done", get(come_back));
     section(MyPage::Club, 70, |user| Box::pin(donation(user)));
 }

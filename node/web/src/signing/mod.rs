@@ -11,10 +11,9 @@ use std::{future::Future, sync::Arc};
 
 use axum::{
     Json, Router,
-    extract::{DefaultBodyLimit, FromRequestParts, Path},
+    extract::{FromRequestParts, Path},
     http::Uri,
     response::{IntoResponse, Response},
-    routing::{MethodRouter, post},
 };
 use dctrl_auth::fresh_request_id;
 use dctrl_host::clock::now_ms;
@@ -35,6 +34,7 @@ use crate::{
         response::redirect,
     },
     forms,
+    handlers::{Handlers, post},
     identity::session::Session,
 };
 pub(crate) use batch::{Batch, Notice, notice, say};
@@ -64,12 +64,12 @@ const PAGE_LIFE_MS: u64 = 60 * 60 * 1000;
 /// The field for the second factor.
 const CODE: &str = "_code";
 /// The largest request that can carry the signatures of a batch, in bytes.
-const SIGNATURES_LIMIT: DefaultBodyLimit = DefaultBodyLimit::max(4 << 20);
+const SIGNATURES_BYTES_MAX: usize = 4 << 20;
 
 register! {
     member(PATH, post(submit)).under("/me");
-    member("/me/sign/{batch}", get(pages::progress).post(finish).layer(SIGNATURES_LIMIT));
-    member_router(ADMIN_PATHS.iter().fold(Router::new(), |all, it| all.route(it, post(submit))));
+    member("/me/sign/{batch}", get(pages::progress).post(finish).body_limit(SIGNATURES_BYTES_MAX));
+    member_router(ADMIN_PATHS.iter().fold(Router::new(), |all, it| all.route(it, post(submit).0)));
 }
 
 /// The actions that a form asks for, in order.
@@ -164,7 +164,7 @@ pub(crate) fn stamp() -> String {
 }
 
 /// The route of a form whose actions `compose` works out. `U` is the user as it needs them.
-pub(crate) fn composed<U, F>(compose: fn(U, PostedForm) -> F) -> MethodRouter<Arc<AppState>>
+pub(crate) fn composed<U, F>(compose: fn(U, PostedForm) -> F) -> Handlers
 where
     U: FromRequestParts<Arc<AppState>> + AsRef<CurrentUser> + Send + 'static,
     F: Future<Output = Result<Plan, Refusal>> + Send + 'static,
@@ -177,8 +177,8 @@ where
 }
 
 /// Lets a route take a file.
-pub(crate) fn with_file(route: MethodRouter<Arc<AppState>>) -> MethodRouter<Arc<AppState>> {
-    route.layer(DefaultBodyLimit::max(UPLOAD_BYTES_MAX))
+pub(crate) fn with_file(route: Handlers) -> Handlers {
+    route.body_limit(UPLOAD_BYTES_MAX)
 }
 
 /// Handles a form that names its action, and whose fields are those of the action.

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::{
     Json,
-    extract::{DefaultBodyLimit, Path, State},
+    extract::{Path, State},
     http::{HeaderMap, HeaderValue, StatusCode, Uri, header},
     response::{IntoResponse, Response},
 };
@@ -23,15 +23,15 @@ use crate::{
 };
 
 /// The longest parameter is an ID token with the names of many groups.
-const FORM_LIMIT: DefaultBodyLimit = DefaultBodyLimit::max(32 << 10);
+const FORM_BYTES_MAX: usize = 32 << 10;
 
 register! {
     public("/sso/{site}/.well-known/openid-configuration", get(metadata));
     public("/sso/{site}/keys", get(key_set));
-    public("/sso/{site}/token", post(token).layer(FORM_LIMIT));
-    public("/sso/{site}/userinfo", get(userinfo).post(userinfo).layer(FORM_LIMIT));
-    public("/sso/{site}/authorize", post(as_get).layer(FORM_LIMIT));
-    public("/sso/{site}/logout", post(as_get).layer(FORM_LIMIT));
+    public("/sso/{site}/token", post(token).body_limit(FORM_BYTES_MAX));
+    public("/sso/{site}/userinfo", get(userinfo).post(userinfo).body_limit(FORM_BYTES_MAX));
+    public("/sso/{site}/authorize", post(as_get).body_limit(FORM_BYTES_MAX));
+    public("/sso/{site}/logout", post(as_get).body_limit(FORM_BYTES_MAX));
 }
 
 type App = State<Arc<AppState>>;

@@ -40,7 +40,7 @@ pub(crate) const CODE_NEEDED: &str = "factor.needed";
 
 register! {
     public("/sign-in", get(first).post(password)).help("members/sign-in");
-    public("/sign-in/code", post(code).get(first));
+    public("/sign-in/code", get(first).post(code));
 }
 
 /// The page to show after signing in: `wanted` if that is one for members, so that no link leads to
