@@ -67,17 +67,13 @@ impl NodeClient {
         &self,
         read: impl FnOnce(&dyn StateRead, &str) -> T + Send + 'static,
     ) -> T {
-        let (store, key) = (
-            self.service.gateway().store.clone(),
-            self.identity.public_key(),
-        );
-        let found = tokio::task::spawn_blocking(move || {
-            let state = store.snapshot();
-            let roster = query::roster(&state);
+        let key = self.identity.public_key();
+        let found = crate::read::read(self.service.gateway(), move |state| {
+            let roster = query::roster(state);
             let own = roster
                 .with_key(&key)
-                .filter(|_| Change::Clubs.is_in(query::meta(&state).rules))?;
-            Some(read(&state, own.name()))
+                .filter(|_| Change::Clubs.is_in(query::meta(state).rules));
+            Ok(own.map(|own| read(state, own.name())))
         });
         found.await.ok().flatten().unwrap_or_default()
     }

@@ -1,6 +1,6 @@
 //! Read state off the async threads: one snapshot for one answer.
 
-use std::sync::Arc;
+use std::{any::Any, sync::Arc};
 
 use dctrl_consensus::DecodeError;
 use dctrl_proto::v1::{Refusal, RefusalCode};
@@ -35,6 +35,14 @@ pub(crate) async fn read<T: Send + 'static>(
     gateway: &Gateway,
     read: impl FnOnce(&Snapshot<'_>) -> Result<T, ReadError> + Send + 'static,
 ) -> Result<T, Status> {
+    let found = read_any(gateway, Box::new(|it| Ok(Box::new(read(it)?)))).await?;
+    Ok(*found.downcast().expect("the read has returned this type"))
+}
+
+type AnyRead = Box<dyn FnOnce(&Snapshot<'_>) -> Result<Box<dyn Any + Send>, ReadError> + Send>;
+
+/// It is not generic, so that tokio's tasks are compiled once and not for each kind of read.
+async fn read_any(gateway: &Gateway, read: AnyRead) -> Result<Box<dyn Any + Send>, Status> {
     let store = gateway.store.clone();
     let identity = Arc::clone(&gateway.identity);
     tokio::task::spawn_blocking(move || read(&store.snapshot()))

@@ -30,6 +30,12 @@ pub(super) fn message<T: DeserializeOwned>(
     path: Vec<(String, String)>,
     query: Option<&str>,
 ) -> Result<T, Refusal> {
+    serde_json::from_value(object(name, path, query)?)
+        .map_err(|error| wrong_field("http.parameter", "", format!("{error}.")))
+}
+
+/// The same as JSON.
+fn object(name: &str, path: Vec<(String, String)>, query: Option<&str>) -> Result<Value, Refusal> {
     let query = query.unwrap_or_default();
     if query.len() > QUERY_BYTES_MAX {
         let message = format!("The query has more than {QUERY_BYTES_MAX} bytes.");
@@ -69,8 +75,7 @@ pub(super) fn message<T: DeserializeOwned>(
             }
         }
     }
-    serde_json::from_value(Value::Object(read))
-        .map_err(|error| wrong_field("http.parameter", "", format!("{error}.")))
+    Ok(Value::Object(read))
 }
 
 /// Text as JSON has it; enums stay names, and bytes hexadecimal digits.

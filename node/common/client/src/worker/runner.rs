@@ -54,13 +54,13 @@ impl Schedule {
 }
 
 /// Runs a worker until it is stopped, or until the bus cannot be followed any more.
-pub(super) fn run(name: &str, mut worker: impl Worker, mut feed: Option<Feed>, context: &Context) {
+pub(super) fn run(name: &str, worker: &mut dyn Worker, mut feed: Option<Feed>, context: &Context) {
     let mut schedule = Schedule::new(Instant::now());
     while !context.stop.is_set() {
         let timeout = schedule.due.saturating_duration_since(Instant::now());
         let is_woken = match &mut feed {
             None => context.waker.wait(timeout),
-            Some(feed) => match receive(feed, &mut worker, timeout) {
+            Some(feed) => match receive(feed, worker, timeout) {
                 Ok(has_updates) => context.waker.wait(Duration::ZERO) || has_updates,
                 Err(Lost) => break,
             },
@@ -88,7 +88,7 @@ pub(super) fn run(name: &str, mut worker: impl Worker, mut feed: Option<Feed>, c
 }
 
 /// Waits for updates and hands them to the worker. Returns whether there were any.
-fn receive(feed: &mut Feed, worker: &mut impl Worker, timeout: Duration) -> Result<bool, Lost> {
+fn receive(feed: &mut Feed, worker: &mut dyn Worker, timeout: Duration) -> Result<bool, Lost> {
     // The feed ends this wait itself when it has caught up.
     let mut timeout = if feed.is_caught_up() {
         timeout

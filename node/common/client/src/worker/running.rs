@@ -107,7 +107,7 @@ impl Running {
     /// # Errors
     /// If a thread cannot be spawned.
     pub fn start(&mut self, worker: impl Worker) -> Result<Waker, StartError> {
-        self.run(worker, None)
+        self.run(Box::new(worker), None)
     }
 
     /// Like [`Self::start`], for a worker that gets the current records of `topics` and then their
@@ -122,7 +122,7 @@ impl Running {
         worker: impl Worker,
     ) -> Result<Waker, StartError> {
         let feed = common.feed(topics, &self.health, &self.stop)?;
-        self.run(worker, Some(feed))
+        self.run(Box::new(worker), Some(feed))
     }
 
     /// Like [`Self::start`], for a worker inside the node that reads the store. `blocks` changes
@@ -132,21 +132,19 @@ impl Running {
     /// If a thread cannot be spawned.
     pub fn start_on_blocks<T: Send + Sync + 'static>(
         &mut self,
-        mut blocks: watch::Receiver<T>,
+        blocks: watch::Receiver<T>,
         worker: impl Worker,
     ) -> Result<Waker, StartError> {
-        let (waker, stop) = (self.start(worker)?, self.stop_flag());
-        let on_block = waker.clone();
-        tokio::spawn(async move {
-            while blocks.changed().await.is_ok() && !stop.is_set() {
-                lull(&mut blocks, LULL, WAKE_DELAY_MAX).await;
-                on_block.wake();
-            }
-        });
+        let waker = self.start(worker)?;
+        tokio::spawn(wake_on_blocks(blocks, waker.clone(), self.stop_flag()));
         Ok(waker)
     }
 
-    fn run(&mut self, worker: impl Worker, feed: Option<Feed>) -> Result<Waker, StartError> {
+    fn run(
+        &mut self,
+        mut worker: Box<dyn Worker>,
+        feed: Option<Feed>,
+    ) -> Result<Waker, StartError> {
         let (name, waker) = (self.name, Waker::new(feed.as_ref().map(Feed::waker)));
         let context = Context {
             health: self.health(),
@@ -157,7 +155,7 @@ impl Running {
         };
         let on_stop = waker.clone();
         self.stop.wakes(move || on_stop.wake());
-        self.spawn(move || runner::run(name, worker, feed, &context))?;
+        self.spawn(move || runner::run(name, &mut *worker, feed, &context))?;
         Ok(waker)
     }
 
@@ -180,6 +178,13 @@ impl Running {
             .map_err(StartError::Thread)?;
         self.threads.push(thread);
         Ok(())
+    }
+}
+
+async fn wake_on_blocks<T>(mut blocks: watch::Receiver<T>, waker: Waker, stop: Arc<Stop>) {
+    while blocks.changed().await.is_ok() && !stop.is_set() {
+        lull(&mut blocks, LULL, WAKE_DELAY_MAX).await;
+        waker.wake();
     }
 }
 
