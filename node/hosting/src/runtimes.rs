@@ -7,8 +7,10 @@
 //! Deliberately absent: signatures, rights and releases, which are the ledger's; and any way to
 //! ask for a privilege, a mount or a device.
 
-// Some limits and checks serve only containers.
-#![cfg_attr(not(feature = "containers"), allow(dead_code))]
+#![cfg_attr(
+    not(feature = "containers"),
+    allow(dead_code, reason = "some limits and checks serve only containers")
+)]
 
 mod addon;
 mod admission;

@@ -1,7 +1,11 @@
 //! Takes the place of `container.rs` in the demo, which starts sooner without Docker's client.
 
-// The signatures are those of the real engine.
-#![allow(clippy::unused_self, clippy::unused_async, clippy::unnecessary_wraps)]
+#![allow(
+    clippy::unused_self,
+    clippy::unused_async,
+    clippy::unnecessary_wraps,
+    reason = "the signatures are those of the real engine"
+)]
 
 use std::{convert::Infallible, path::PathBuf, sync::Arc};
 
