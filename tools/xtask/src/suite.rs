@@ -82,8 +82,9 @@ impl Test {
         let project = &mut project.clone();
         if self.names.is_empty() || self.names.iter().any(is_long) {
             project.long_run = Some(LongRun::prepare(project)?);
+        } else {
+            setup::prepare(project)?;
         }
-        setup::prepare(project)?;
         let is_stage = |name: &&str| STAGES.iter().any(|stage| stage.name == *name);
         let (named, filters): (Vec<_>, Vec<_>) =
             self.names.iter().map(String::as_str).partition(is_stage);

@@ -62,11 +62,10 @@ exec "${@/#incremental=*/codegen-units=1}" -Ccodegen-units=1 -Copt-level=$level 
 #[derive(Clone, Debug)]
 pub(crate) struct LongRun {
     wrapper: PathBuf,
-    rocksdb: PathBuf,
 }
 
 impl LongRun {
-    /// Writes the wrapper into the build folder, and compiles RocksDB.
+    /// Writes the wrapper into the build folder, and installs what the build needs.
     pub(crate) fn prepare(project: &Project) -> Result<Self> {
         let wrapper = project.target.join(NAME);
         if !wrapper.exists() {
@@ -76,17 +75,15 @@ impl LongRun {
             fs::set_permissions(&draft, fs::Permissions::from_mode(0o755))?;
             fs::rename(draft, &wrapper)?;
         }
-        setup::packages()?;
-        let rocksdb = setup::rocksdb::for_long_runs(project)?;
-        Ok(Self { wrapper, rocksdb })
+        setup::prepare(project)?;
+        Ok(Self { wrapper })
     }
 
     /// Makes a development build into this one.
     pub(crate) fn apply(&self, cargo: &mut Command) {
         cargo
             .args(["--config", CONFIG])
-            .env("RUSTC_WORKSPACE_WRAPPER", &self.wrapper)
-            .env("ROCKSDB_LIB_DIR", &self.rocksdb);
+            .env("RUSTC_WORKSPACE_WRAPPER", &self.wrapper);
     }
 }
 

@@ -1,9 +1,9 @@
 //! Compiles RocksDB once for all checkouts.
 //!
 //! The crate `librocksdb-sys` would compile its 343 files one by one, and spend most of that time
-//! on the same headers. We compile many files as one unit. The library for development is not
-//! optimised, and `.cargo/config.toml` tells the crate where it is. Release builds and long test
-//! runs get their own.
+//! on the same headers. We compile many files as one unit. The library for development is only
+//! slightly optimised, and `.cargo/config.toml` tells the crate where it is. Release builds get
+//! their own.
 
 use std::{
     env::consts::ARCH,
@@ -26,7 +26,7 @@ use crate::{
 /// Where `.cargo/config.toml` looks, below the root of the checkout. Cargo notices another
 /// library by another path only: whoever changes how it is compiled counts up the number
 /// in both files.
-const EXPECTED: &str = "target/rocksdb-unoptimised-3";
+const EXPECTED: &str = "target/rocksdb-development-1";
 const LIBRARY: &str = "librocksdb.a";
 /// What the crate replaces by a file of its own.
 const VERSION_FILE: &str = "util/build_version.cc";
@@ -85,16 +85,9 @@ struct Recipe {
     minutes: &'static str,
 }
 
+/// The demo could do with `-O0`, but whole test runs cannot, and would have to compile it again.
 const DEVELOPMENT: Recipe = Recipe {
-    name: "rocksdb-unoptimised-3",
-    optimisation: "-O0",
-    llvm: &[],
-    units: 2,
-    minutes: "two",
-};
-
-const LONG_RUN: Recipe = Recipe {
-    name: "rocksdb-long-run-3",
+    name: "rocksdb-development-1",
     optimisation: "-O1",
     // Most of the optimiser's time would go into code that it has inlined.
     llvm: &[
@@ -127,14 +120,6 @@ fn quickest_compiler() -> &'static str {
 pub(crate) fn install(project: &Project) -> Result<()> {
     let folder = compiled(project, DEVELOPMENT, ARCH, quickest_compiler())?;
     link(&folder, &project.root.join(EXPECTED))
-}
-
-/// The folder of the library for long test runs.
-///
-/// # Errors
-/// As [`install`].
-pub(crate) fn for_long_runs(project: &Project) -> Result<PathBuf> {
-    compiled(project, LONG_RUN, ARCH, quickest_compiler())
 }
 
 /// The folder of the library for release builds.
