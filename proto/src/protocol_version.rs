@@ -7,7 +7,16 @@
 use crate::action::REQUEST_ID_BYTES;
 
 /// The highest protocol version that this program supports.
-pub const NEWEST: u32 = 3;
+pub const NEWEST: u32 = 4;
+
+/// The oldest version that this program executes. Older data crosses over in a switch block.
+pub const OLDEST: u32 = NEWEST - 1;
+
+/// Whether this program executes blocks of this version.
+#[must_use]
+pub const fn is_executable(version: u32) -> bool {
+    OLDEST <= version && version <= NEWEST
+}
 
 macro_rules! changes {
     ($($version:literal $name:ident: $sentence:literal)*) => {
@@ -108,6 +117,9 @@ changes! {
     3 HouseholdEnds: "A household is dissolved when its payer leaves, even if leaving lifts a suspension."
     3 ImportBatches: "One action can add or change many members of a club."
     3 LeafDigests: "From the next epoch on, nodes hash each transaction once instead of twice."
+
+    4 CodedRefusals: "A receipt holds a refusal's code, field and arguments, and its words are looked up when it is shown."
+    4 DeclaredCosts: "An action costs what it declares, plus the rows that it writes and scans."
 }
 
 impl Change {

@@ -26,7 +26,7 @@ use crate::{
 };
 
 /// The released commits, oldest first.
-const COMMITS: [&str; 3] = ["4cebbd43", "b8fb9fc", "8cb2b2f"];
+const COMMITS: [&str; 4] = ["4cebbd43", "b8fb9fc", "8cb2b2f", "700417b"];
 const PROGRAMS: [&str; 3] = ["dctrl", "dctrl-agent", "dctrl-node"];
 /// The crate that compiles libzmq with CURVE.
 const ZEROMQ: &str = "tools/zeromq";

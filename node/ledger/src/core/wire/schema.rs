@@ -13,11 +13,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 /// What each protocol version added, by its number.
-const VERSIONS: [&str; 4] = [
+const VERSIONS: [&str; 5] = [
     include_str!("version-0.txt"),
     include_str!("version-1.txt"),
     include_str!("version-2.txt"),
     include_str!("version-3.txt"),
+    include_str!("version-4.txt"),
 ];
 
 pub(super) static SCHEMA: LazyLock<Schema> = LazyLock::new(Schema::parse);

@@ -7,11 +7,12 @@ use dctrl_proto::action::{ACTIONS, Restricted, Tag};
 use super::assert_released;
 
 /// What each protocol version added.
-pub(super) const VERSIONS: [&str; 4] = [
+pub(super) const VERSIONS: [&str; 5] = [
     include_str!("../../../src/core/wire/version-0.txt"),
     include_str!("../../../src/core/wire/version-1.txt"),
     include_str!("../../../src/core/wire/version-2.txt"),
     include_str!("../../../src/core/wire/version-3.txt"),
+    include_str!("../../../src/core/wire/version-4.txt"),
 ];
 
 /// The digests of the tables of the released versions. A release adds one.
