@@ -13,7 +13,7 @@ use dctrl_api::{Gateway, NodeClient};
 use dctrl_client::worker::{Context, Error, Health, Next, Worker};
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::query;
-use dctrl_proto::{protocol_version::Change, server::LEAP_MS, v1::ClockConfirm};
+use dctrl_proto::{server::LEAP_MS, v1::ClockConfirm};
 use dctrl_settings::{Config, home};
 use dctrl_ui::t;
 use dctrl_workers::incidents::utc;
@@ -155,7 +155,7 @@ impl Worker for ClockWatch {
         drop(crate::db::note_voters(&self.config.data, is_sole_voter));
         let confirmed_ms = query::confirmed_time_ms(&state);
         drop(state);
-        if !is_sole_voter || meta.height == 0 || !Change::ClockLeaps.is_in(meta.rules) {
+        if !is_sole_voter || meta.height == 0 {
             self.incidents.clear("clock-leap");
         } else if let Some(time_ms) = self.due_ms(confirmed_ms) {
             context.block_on(async {

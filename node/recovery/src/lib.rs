@@ -27,7 +27,6 @@ use dctrl_engine::{
 };
 use dctrl_host::clock;
 use dctrl_ledger::{query, recovery};
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{NodeRoster, Recovery, RecoveryCause};
 use dctrl_settings::{Config, home};
 use dctrl_store::{Extent, Options, Store, aside_folder, set_aside};
@@ -88,7 +87,7 @@ fn recoveries_file(config: &Config) -> PathBuf {
     config.log.dir.join("recoveries")
 }
 
-/// How many of them the store does not know of. Older protocol versions cannot be told.
+/// How many of them the store does not know of.
 fn lost_recoveries(config: &Config, store: &Store) -> Option<u32> {
     let state = store.snapshot();
     let made: u32 = fs::read_to_string(recoveries_file(config))
@@ -96,7 +95,6 @@ fn lost_recoveries(config: &Config, store: &Store) -> Option<u32> {
         .parse()
         .ok()?;
     made.checked_sub(recovery::count(&state))
-        .filter(|_| Change::CatchingUp.is_in(query::meta(&state).rules))
 }
 
 /// The key with which a node joins again.

@@ -5,7 +5,6 @@ use std::{path::PathBuf, time::Duration};
 use anyhow::{Context as _, bail, ensure};
 use dctrl_api::Gateway;
 use dctrl_ledger::query;
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{Incident, RosterNode};
 use dctrl_settings::Config;
 use dctrl_ui::t;
@@ -92,8 +91,6 @@ pub fn take_over(config: &Config, gateway: &Gateway, uptime: Duration) -> anyhow
             .then(|| t!("recorded-incident-missing-blocks", count = missing_blocks)),
         (!replaced.is_empty()).then(|| t!("plan-shut-out-until-invited", replaced = replaced)),
         (!replaced.is_empty()).then(|| t!("plan-personal-data-that-only")),
-        (!replaced.is_empty() && !Change::CustodyEnds.is_in(status.rules))
-            .then(|| t!("plan-remove-custodians")),
         (!unheard.is_empty()).then(|| t!("plan-make-sure-that-none", unheard = unheard)),
         (roster.nodes.len() > 1).then(|| {
             t!(

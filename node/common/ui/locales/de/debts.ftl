@@ -48,7 +48,6 @@ plan-federation-works-so-there = Der Verbund funktioniert oder tat es vor wenige
 plan-this-server-is-still = Dieser Server holt noch Blöcke von { $node }. Versuch es gleich noch einmal.
 plan-goes-on-as-only = { $node } macht als einziger Server mit Stimmrecht weiter, mit dem Stand vom { $time }. Was danach geschah, ist verloren.
 plan-shut-out-until-invited = Ausgeschlossen bis zu einer neuen Einladung: { $replaced }. Tu das nur, wenn du nicht auf sie warten kannst.
-plan-remove-custodians = Entferne sie danach unter Einstellungen aus den Datenverwahrern deines Vereins, sonst lassen sich seine Beitragsarten und Einstellungen nicht ändern.
 plan-personal-data-that-only = Persönliche Daten, die nur sie lesen können, bleiben unlesbar, bis einer von ihnen wiederhergestellt ist und neu beitritt.
 plan-make-sure-that-none = Vergewissere dich, dass keiner dieser Reserveserver schon übernommen hat: { $unheard }.
 plan-machines-obey-no-single = Automaten gehorchen keinem einzelnen von mehreren Servern mit Stimmrecht. Ersetze danach die Genesis-Datei jedes Automaten und Reserveservers durch { $file } und starte sie neu.

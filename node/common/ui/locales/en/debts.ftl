@@ -48,7 +48,6 @@ plan-federation-works-so-there = The federation works, or did a few seconds ago,
 plan-this-server-is-still = This server is still fetching blocks from { $node }. Try again in a moment.
 plan-goes-on-as-only = { $node } goes on as the only server that votes, with everything up to { $time }. Whatever happened later is lost.
 plan-shut-out-until-invited = Shut out until invited again: { $replaced }. Do this only if waiting for them is not possible.
-plan-remove-custodians = Afterwards, remove them from your club's data custodians under Settings, or its plans and settings cannot be changed.
 plan-personal-data-that-only = Personal data that only they can read stay unreadable until one of them is restored and joins again.
 plan-make-sure-that-none = Make sure that none of these standbys has taken over already: { $unheard }.
 plan-machines-obey-no-single = Machines obey no single voter of several. Afterwards, copy { $file } over the genesis file of each machine and standby, and restart them.
