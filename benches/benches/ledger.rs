@@ -13,7 +13,6 @@ fn apply(criterion: &mut Criterion) {
     group.throughput(Throughput::Elements(u64::from(ACTIONS)));
     for (name, workload) in [
         ("quotes", Workload::quotes(ACTIONS)),
-        ("quotes-by-rules-0", Workload::quotes_by(0, ACTIONS)),
         ("reports", Workload::reports(ACTIONS)),
     ] {
         let workload = workload.expect("the ledger takes the workload");

@@ -53,16 +53,8 @@ impl Workload {
     /// # Errors
     /// If the ledger refuses what it should take.
     pub fn quotes(count: u16) -> Result<Self> {
-        Self::quotes_by(NEWEST, count)
-    }
-
-    /// The same under a given protocol version; before version 1 there is no tree that proves rows.
-    ///
-    /// # Errors
-    /// If the ledger refuses what it should take.
-    pub fn quotes_by(rules: u32, count: u16) -> Result<Self> {
         let buyer = |number| format!("buyer-{}", number % BUYERS);
-        Self::of(rules, count, buyer, |_| VendQuote {
+        Self::of(count, buyer, |_| VendQuote {
             machine_id: MACHINE.into(),
             slot: SLOT.to_owned(),
             member_id: MemberId::NONE,
@@ -77,7 +69,7 @@ impl Workload {
     /// If the ledger refuses what it should take.
     pub fn reports(count: u16) -> Result<Self> {
         let machine = |_| "machine".to_owned();
-        Self::of(NEWEST, count, machine, |number| MachineReport {
+        Self::of(count, machine, |number| MachineReport {
             machine_id: MACHINE.into(),
             incarnation: 1,
             number: u64::from(number) + 1,
@@ -89,13 +81,12 @@ impl Workload {
     }
 
     fn of<P: Payload>(
-        rules: u32,
         count: u16,
         signer: impl Fn(u16) -> String,
         payload: impl Fn(u16) -> P,
     ) -> Result<Self> {
         let genesis = Genesis {
-            rules,
+            rules: NEWEST,
             ..genesis()?
         };
         let cluster = cluster_id(&genesis);

@@ -117,9 +117,9 @@ pub(crate) fn balances(snapshot: &Snapshot<'_>, prefix: &str) -> Result<Balances
         )
     })?;
     Ok(Balances {
-        cover: query::cover(snapshot).map(|cover| dctrl_proto::v1::Cover {
+        cover: Some(dctrl_proto::v1::Cover {
             unswept_sats: query::unswept_sats(snapshot),
-            ..cover
+            ..query::cover(snapshot)
         }),
         height: snapshot.height()?,
         accounts,

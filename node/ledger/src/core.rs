@@ -44,6 +44,7 @@ pub(crate) mod signatures;
 pub(crate) mod spent;
 pub(crate) mod state;
 pub(crate) mod sweep;
+pub mod switch;
 pub(crate) mod tables;
 pub(crate) mod tree;
 pub mod void;

@@ -62,18 +62,19 @@ pub use core::digest::StateDigest;
 pub use core::envelope::EXPIRY_AHEAD_MS_MAX;
 pub use core::execute::{apply, apply_with};
 pub use core::genesis::genesis;
+pub use core::meter::Underdeclared;
 pub use core::signatures::{Claim, OneByOne, Signatures};
 pub use core::state::{ChangeSet, Changed, MemoryState, Overlay, StateRead};
-pub use core::{audit, receipts, recovery, search, void, wire};
+pub use core::{audit, receipts, recovery, search, switch, void, wire};
 pub use federation::side_chains::side;
 
-/// The features, under the protocol version from which their hooks, indexes and deadlines run. Even
-/// a read counts towards a block's work, so a feature must not run in a version that is released.
+/// The features, under the protocol version from which their hooks, indexes and deadlines run. A new
+/// one goes into a list for the unreleased version, because it must not change a released one.
 ///
 /// Their order is part of the protocol and has nothing to do with the layers: add to the end.
-static FEATURES: &[(u32, &[&Feature])] = &[(0, FROM_THE_START), (3, FROM_VERSION_3)];
+static FEATURES: &[(u32, &[&Feature])] = &[(0, IN_EVERY_VERSION)];
 
-static FROM_THE_START: &[&Feature] = &[
+static IN_EVERY_VERSION: &[&Feature] = &[
     &money::books::FEATURE,
     &money::exchange_rates::FEATURE,
     &money::payments::FEATURE,
@@ -121,9 +122,6 @@ static FROM_THE_START: &[&Feature] = &[
     &club::bank::FEATURE,
     &club::fridge::FEATURE,
     &club::sign_in::FEATURE,
-];
-
-static FROM_VERSION_3: &[&Feature] = &[
     &community::storage_boxes::FEATURE,
     &identity::nodes::former::FEATURE,
     &identity::grants::FEATURE,

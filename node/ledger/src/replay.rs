@@ -1,10 +1,11 @@
 //! Carry out another node's final blocks, believing nothing but the genesis.
 
 use dctrl_consensus::{Certificate, Digest, merkle};
+use dctrl_proto::protocol_version::{NEWEST, OLDEST, is_executable};
 use dctrl_proto::v1::FinalBlock;
 
 use crate::identity::nodes;
-use crate::{Applied, BlockInput, StateRead, apply, query};
+use crate::{Applied, BlockInput, StateRead, apply, query, switch};
 
 pub use crate::identity::nodes::consensus::{cluster, committed, pinned, roster, standby_keys};
 
@@ -21,7 +22,8 @@ pub struct Wrong {
 /// Verifies and applies the block that follows `state`. `previous` is the previous header's hash.
 ///
 /// # Errors
-/// If the state's nodes have not signed the block, or its result differs from what they signed.
+/// If the state's nodes have not signed the block, if its result differs from what they signed,
+/// or if this program does not execute its protocol version.
 pub fn next(
     state: &dyn StateRead,
     previous: Digest,
@@ -38,10 +40,21 @@ pub fn next(
             Err(wrong(problem.to_owned()))
         }
     };
-    require(
-        meta.rules <= dctrl_proto::protocol_version::NEWEST,
-        "its rules are newer than this program",
-    )?;
+    let version = match switch::version(&block.transactions) {
+        Some(version) if version <= meta.rules => {
+            return Err(wrong(format!(
+                "it switches to protocol version {version}, but the state has version {}",
+                meta.rules
+            )));
+        }
+        Some(version) => version,
+        None => meta.rules,
+    };
+    if !is_executable(version) {
+        return Err(wrong(format!(
+            "it has protocol version {version}, and this program executes only versions {OLDEST} and {NEWEST}"
+        )));
+    }
     let certificate =
         Certificate::decode(&block.certificate).map_err(|why| wrong(why.to_string()))?;
     let signers = committed(&present).ok_or_else(|| wrong("its nodes are no roster".to_owned()))?;

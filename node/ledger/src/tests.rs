@@ -1,10 +1,17 @@
 //! Checks that concern all features together.
 
+use dctrl_proto::v1::{Genesis, LedgerMeta};
+
+use crate::core::budget;
 use crate::core::feature::tables;
+use crate::core::founded::Founded;
 use crate::core::keys::forgotten;
+use crate::core::meter::{Exceeded, Limits};
+use crate::core::scope::Scope;
 use crate::identity::nodes;
 use crate::money::{books, vend_records};
 use crate::vending::catalogue;
+use crate::{MemoryState, StateRead, Underdeclared};
 
 #[test]
 fn no_two_tables_share_a_key() {
@@ -58,4 +65,50 @@ fn features_and_indexes_each_have_a_name_of_their_own() {
                 .all(|name| !name.is_empty() && !name.contains('/'))
         );
     }
+}
+
+/// Runs a step that declares a cost of 10 and writes a row of 6 units, after so many needless reads.
+/// Returns its result under a limit of 20 units, its work, and what the meter reports.
+fn step(protocol_version: u32, reads: usize) -> (Result<(), Exceeded>, u64, Vec<Underdeclared>) {
+    let nothing = MemoryState::default();
+    let meta = LedgerMeta {
+        rules: protocol_version,
+        ..LedgerMeta::default()
+    };
+    let mut scope = Scope::new(&nothing, Founded::new(Genesis::default()), meta, 1, 0);
+    let limits = Limits {
+        work_max: 20,
+        ..budget::ACTION
+    };
+    let result = scope.within(limits, |scope| {
+        scope.declaring("test.step", 10, |scope| {
+            (0..reads).for_each(|_| drop(scope.get(b"elsewhere")));
+            scope.put_bytes(b"row".to_vec(), &[0; 64]);
+        });
+    });
+    (result, scope.work(), scope.meter().underdeclared())
+}
+
+#[test]
+fn an_extra_read_changes_a_result_only_in_version_3() {
+    assert_eq!(
+        [0, 1, 30].map(|reads| step(4, reads)),
+        [(); 3].map(|()| (Ok(()), 16, Vec::new()))
+    );
+    assert_eq!(
+        [0, 1, 30].map(|reads| step(3, reads).0),
+        [Ok(()), Ok(()), Err(Exceeded::Work)]
+    );
+    assert_eq!([0, 1].map(|reads| step(3, reads).1), [6, 7]);
+}
+
+#[test]
+fn reads_beyond_the_declared_cost_and_the_share_of_the_rows_are_reported() {
+    assert_eq!(step(4, 34).2, []);
+    let found = Underdeclared {
+        name: "test.step".to_owned(),
+        declared: 10,
+        needed: 11,
+    };
+    assert_eq!(step(4, 35), (Ok(()), 16, vec![found]));
 }

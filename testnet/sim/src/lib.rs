@@ -23,6 +23,7 @@ mod campaign;
 mod checks;
 mod clock;
 mod copayer_keys;
+mod costs;
 pub mod devices;
 mod disk;
 pub mod dues;

@@ -8,13 +8,14 @@ mod module;
 
 use anyhow::{Context, Result, anyhow, ensure};
 use dctrl_ledger::audience::Reader;
-use dctrl_ledger::{Applied, BlockInput, MemoryState, apply_with, query, records};
+use dctrl_ledger::{Applied, BlockInput, MemoryState, query, records};
 use dctrl_proto::action::{encoded_body, find};
 use dctrl_proto::genesis::cluster_id;
 use dctrl_proto::v1::{GetPricesRequest, SignedAction, bus_body::Event};
 use prost::Message;
 use serde_json::{Value, from_value, json};
 
+use crate::costs::apply_with;
 use crate::dues::Counts;
 use crate::payouts::founding::{Party, START_MS, Trusted, bare, key, member};
 use crate::prng::Prng;

@@ -19,7 +19,7 @@ use crate::core::feature::Feature;
 use crate::core::index::{Derived, Index};
 use crate::core::personal::{PersonalTable, TextUse};
 use crate::core::refuse::{denied, ensure, precond};
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::{club_records, nodes};
 use crate::money::card_accounts::{self, ACCOUNTS, CARDS};
@@ -95,10 +95,9 @@ fn node_removed(scope: &mut Scope<'_>, name: &str) {
 
 /// A node that is no longer a data custodian of a club no longer handles its payments either.
 pub(super) fn custodians_changed(scope: &mut Scope<'_>, club: &Club) {
-    let account = (scope.has(Change::Cards)).then(|| card_accounts::find(scope, &club.site_id));
-    if let Some(mut it) = account
-        .flatten()
-        .filter(|it| !it.node.is_empty() && !club.keepers.contains(&it.node))
+    let account = card_accounts::find(scope, &club.site_id);
+    if let Some(mut it) =
+        account.filter(|it| !it.node.is_empty() && !club.keepers.contains(&it.node))
     {
         it.node.clear();
         card_accounts::save(scope, it);

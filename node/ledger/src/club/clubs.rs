@@ -28,7 +28,7 @@ use crate::club::reports;
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, exhausted, precond};
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::{club_records, persons};
 
@@ -262,9 +262,7 @@ pub(crate) fn keep(scope: &mut Scope<'_>, now: &Membership) {
         );
     }
     if (&before.site_id, before.released) != (&now.site_id, now.released) {
-        if scope.has(Change::ClubMandates) {
-            persons::change_club(scope, &before, now);
-        }
+        persons::change_club(scope, &before, now);
         persons::custodians::settle(scope, persons::person(scope, id));
     }
     scope.emit_record(records::membership(now.clone()));

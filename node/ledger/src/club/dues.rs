@@ -33,7 +33,7 @@ use crate::StateRead;
 use crate::club::clubs;
 use crate::core::deadlines::Queue;
 use crate::core::feature::Feature;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::{clock, tables};
 use crate::identity::club_records;
 
@@ -80,8 +80,8 @@ pub(crate) fn day(written: &str) -> Day {
     Day::parse(written).expect("a day is as it was written")
 }
 
-/// The membership of somebody in a household. Before [`Change::HouseholdEnds`], a payer's record
-/// could keep somebody who had left, and who has no billing day once they apply to another club.
+/// The membership of somebody in a household. An old record of a payer can still list
+/// somebody who has left, and who has no billing day once they apply to another club.
 fn dependant(state: &dyn StateRead, id: &MemberId) -> Option<Membership> {
     Some(tables::must(club_records::membership(state, id))).filter(|it| !it.next_on.is_empty())
 }
@@ -158,9 +158,7 @@ impl File {
 
     /// Issues, collects, reminds and locks what is due, and keeps it all.
     pub(crate) fn close(mut self, scope: &mut Scope<'_>) {
-        let before = scope
-            .has(Change::DatedChanges)
-            .then(|| dated::follow_terms(scope, &mut self));
+        let before = dated::follow_terms(scope, &mut self);
         rebilling::offset(scope, &mut self);
         money::collect(scope, &mut self);
         while (!self.has_leapt && issue::next(scope, &mut self))
@@ -169,13 +167,7 @@ impl File {
             money::collect(scope, &mut self);
         }
         let has_just_ended = status::end_in_time(scope, &mut self);
-        let ends_roles_last = scope.has(Change::HouseholdEnds);
-        if has_just_ended && !ends_roles_last {
-            status::end_roles(scope, &self.membership);
-        }
-        if let Some(before) = &before {
-            dated::advance(scope, &mut self, before);
-        }
+        dated::advance(scope, &mut self, &before);
         if self.membership.standing().has_ended() {
             money::waive_fees(scope, &mut self);
         }
@@ -204,7 +196,7 @@ impl File {
         for id in &self.membership.family {
             review(scope, id);
         }
-        if has_just_ended && ends_roles_last {
+        if has_just_ended {
             status::end_roles(scope, &self.membership);
         }
     }

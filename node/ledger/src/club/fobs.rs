@@ -24,7 +24,7 @@ use crate::StateRead;
 use crate::core::feature::{Feature, Reaches};
 use crate::core::personal::{PersonalTable, TextUse};
 use crate::core::refuse::{ensure, exhausted, not_found, precond};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{recovery, tables};
 use crate::identity::responsibility::quota::Quota;
 use crate::identity::{responsibility, sites};
@@ -132,7 +132,7 @@ fn make_room(
     theirs.retain(|one| one.id != id);
     let from_site = theirs.iter().filter(|one| one.site_id == site_id);
     let gone = oldest_blocked(from_site.collect(), PER_MEMBER_MAX, "a site")?;
-    if gone.is_some() || !view.has(Change::BoundedWork) {
+    if gone.is_some() {
         return Ok(gone);
     }
     let operator_id = responsibility::for_site(state, site_id);

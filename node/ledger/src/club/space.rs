@@ -20,7 +20,7 @@ use crate::core::money::HOUR_MS;
 use crate::core::records::{DataCopy, RecordEvent, Source};
 use crate::core::refuse::{ensure, invalid, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::sites::{self, rights};
 use crate::identity::{club_records, machine_records};
@@ -117,9 +117,6 @@ fn save(scope: &mut Scope<'_>, mut space: Space) {
 
 /// A door was unlocked or locked, or a sensor has reported.
 pub(crate) fn machine_changed(scope: &mut Scope<'_>, id: &MachineId) {
-    if !scope.has(Change::Connections) {
-        return;
-    }
     let site_id = machine_records::find(scope, id).unwrap_or_default().site;
     let spaces = sites::lineage(scope, &site_id).filter_map(|site| find(scope, &site.id));
     for space in Vec::from_iter(spaces) {

@@ -11,7 +11,7 @@ use dctrl_proto::v1::{Genesis, Refusal};
 use dctrl_wallet::{PlanError, Wallet, parse_address};
 
 use crate::core::refuse::{ensure, exhausted, invalid, precond};
-use crate::core::scope::{Change, View};
+use crate::core::scope::View;
 use crate::core::tables;
 use crate::core::wording::quoted;
 
@@ -66,11 +66,6 @@ pub(crate) fn check(genesis: &Genesis) -> Result<Wallet, Vec<Refusal>> {
 /// The wallet of a genesis that has already been validated.
 pub(crate) fn wallet(genesis: &Genesis) -> Wallet {
     check(genesis).expect("a genesis was checked for its descriptor")
-}
-
-/// Whether a genesis founds a federation without bitcoin.
-pub(crate) fn is_left_out(genesis: &Genesis) -> bool {
-    Change::OptionalWallet.is_in(genesis.rules) && !genesis.has_wallet()
 }
 
 /// Whether the federation has a wallet now.

@@ -1,21 +1,20 @@
 //! The check that a node makes before it spends consensus on an action.
 //!
-//! It is advice only: [`apply`](crate::apply) checks again. It applies the limits of
-//! [`budget`] under every protocol version, so honest nodes keep oversized actions out of
-//! older federations, too.
+//! It is advice only: [`apply`](crate::apply) checks again.
 
 use std::rc::Rc;
 
-use dctrl_proto::action::Role;
+use dctrl_proto::protocol_version::is_executable;
 use dctrl_proto::v1::{Receipt, Refusal, SignedAction};
 
 use crate::core::caller::{Caller, Principal};
 use crate::core::envelope::Envelope;
 use crate::core::execute::{fresh, open};
 use crate::core::meter::{Exceeded, Limits};
+use crate::core::refuse::unavailable;
 use crate::core::registry::{self, ActionKind};
-use crate::core::scope::{Change, Scope};
-use crate::core::{budget, keys, protocol_version, receipts};
+use crate::core::scope::Scope;
+use crate::core::{budget, keys, receipts, tables};
 use crate::{OneByOne, Signatures, StateRead};
 
 /// An action gets a full dry run if its guard does more work than this, or if its payload is long.
@@ -38,7 +37,7 @@ pub trait Allowance {
 }
 
 /// Checks whether `action` would succeed on `state`. The later of consensus time and the node's
-/// clock, `now_ms`, is used for the expiry check, and from protocol version 2 on for all checks.
+/// clock, `now_ms`, is used for all checks.
 ///
 /// # Errors
 /// The refusal that the action would end with.
@@ -72,11 +71,15 @@ pub fn admit_within(
     signatures: &dyn Signatures,
     allowance: Option<&dyn Allowance>,
 ) -> Vec<Result<Admitted, Refusal>> {
-    let mut scope = Scope::present(state);
-    // With leases, the last block can be half an hour old.
-    if scope.has(Change::Leases) {
-        scope = Scope::open(state, scope.height(), now_ms);
+    let meta = tables::meta(state);
+    if !is_executable(meta.rules) {
+        let message = "The servers are moving to a new version. Try again when they have finished.";
+        return vec![Err(unavailable("node.migrating", message)); actions.len()];
     }
+    // With leases, the last block can be half an hour old.
+    let mut scope = Scope::open(state, meta.height, now_ms);
+    // No digest depends on this, so a node holds signers to all the work that they cause it.
+    scope.meter().count_reads(true);
     let actions: Vec<_> = actions.iter().cloned().map(Rc::new).collect();
     open(&scope, &actions, signatures)
         .into_iter()
@@ -106,13 +109,7 @@ fn admit_opened(
     let request = keys::request(&envelope.key, &envelope.body.request_id);
     let unused = scope.get(&request).is_none();
     fresh(unused, envelope, now_ms.max(scope.time_ms()))?;
-    let kind = match registry::find(&envelope.body.name, scope.protocol_version()) {
-        Ok(kind) => kind,
-        Err(_) if protocol_version::approves(envelope) => {
-            return caller.require(&[Role::Node]).map(|()| admitted);
-        }
-        Err(refusal) => return Err(refusal),
-    };
+    let kind = registry::find(&envelope.body.name, scope.protocol_version())?;
     let account = allowance.zip(admitted.signer.as_deref());
     let in_debt = account.and_then(|(allowance, signer)| allowance.check(signer).err());
     let limits = match in_debt {

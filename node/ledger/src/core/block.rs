@@ -17,6 +17,8 @@ pub struct Applied {
     pub deferred: Vec<usize>,
     /// Units of work that the block took.
     pub work: u64,
+    /// The actions and deadlines whose declared cost was too low. No digest depends on it.
+    pub underdeclared: Vec<crate::Underdeclared>,
     /// The new roster, if this block changes the nodes and so ends its epoch. It includes all of
     /// the block's changes, keeps the remaining nodes in order, and has the next roster number.
     pub next_roster: Option<NodeRoster>,

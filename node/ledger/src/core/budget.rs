@@ -1,4 +1,4 @@
-//! How much an action, a deadline, a signer and a block may do, from protocol version 2 on.
+//! How much an action, a deadline, a signer and a block may do.
 //!
 //! An action that is too large in itself is refused. One that only finds the block full is
 //! *deferred*: it leaves no trace, and the node that accepted it submits it again.
@@ -30,6 +30,9 @@ pub(crate) const DEADLINE: Limits = Limits {
     record_bytes_max: 896 << 10,
     ..ACTION
 };
+
+/// The cost that a deadline declares, and an action unless it has its own.
+pub(crate) const STEP_COST: u64 = 50;
 
 /// What checking a signature costs.
 const SIGNATURE_WORK: u64 = 50;

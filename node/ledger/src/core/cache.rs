@@ -1,8 +1,8 @@
 //! What a node keeps in memory so that a read does not have to walk a whole table.
 //!
 //! Pages ask which sites lie below a site, which machines stand at one, and what a member has
-//! bought. That has to be fast under every protocol version, but the [indexes](super::index) in the
-//! state exist only from version 2 on. So the store tells a [`Cache`] which keys each commit
+//! bought. An [index](super::index) in the state would be part of the protocol, and add to the
+//! cost of actions. So the store tells a [`Cache`] which keys each commit
 //! changes, and a [`Cached`] index reads only those rows again when it is used. It is built by one
 //! walk on first use, and again if it has missed changes.
 //!

@@ -6,7 +6,7 @@
 
 use dctrl_proto::server::LEAP_MS;
 
-use super::scope::{Change, Scope};
+use super::scope::Scope;
 use super::tables;
 use crate::StateRead;
 
@@ -29,5 +29,5 @@ pub fn is_after_leap(state: &dyn StateRead) -> bool {
 }
 
 pub(crate) fn has_leapt(scope: &Scope<'_>) -> bool {
-    scope.has(Change::ClockLeaps) && has_leapt_at(scope, scope.time_ms())
+    has_leapt_at(scope, scope.time_ms())
 }

@@ -8,7 +8,7 @@
 
 use crate::StateRead;
 use crate::core::keys::text;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::{budget, clock, feature, migration, tables, void};
 use dctrl_proto::protocol_version::NEWEST;
 
@@ -116,7 +116,7 @@ impl Queue {
             };
             after = Some(last.clone());
             for (key, _) in page {
-                let is_full = scope.has(Change::WorkLimits) && scope.work() >= work_max;
+                let is_full = scope.work() >= work_max;
                 if is_full || self.parse(&key).0 > scope.time_ms() {
                     return;
                 }
@@ -129,21 +129,19 @@ impl Queue {
     }
 
     fn fire_or_suspend(&self, scope: &mut Scope<'_>, key: Vec<u8>) {
+        let name = String::from_utf8_lossy(self.table);
+        let name = name.trim_end_matches('/');
         let fire = |scope: &mut Scope<'_>| {
             let (_, id) = self.parse(&key);
             scope.delete(key.clone());
             if self.times.is_some() {
                 scope.delete(self.time(id));
             }
-            (self.fire)(scope, id);
+            scope.declaring(name, budget::STEP_COST, |scope| (self.fire)(scope, id));
         };
-        let name = String::from_utf8_lossy(self.table);
-        let name = name.trim_end_matches('/');
         let step = || format!("deadline/{name}/{}", hex::encode(&key[self.table.len()..]));
         let why = if scope.is_voided(step) {
             void::VOIDED
-        } else if !scope.has(Change::WorkLimits) {
-            return fire(scope);
         } else if scope.within(budget::DEADLINE, fire).is_ok() {
             return;
         } else {
@@ -176,17 +174,12 @@ pub(crate) fn fire_due(scope: &mut Scope<'_>) {
 
 /// The consensus time at which a deadline or migration next needs a block.
 pub(crate) fn next_ms(scope: &Scope<'_>) -> Option<u64> {
-    if scope.has(Change::Indexes) && migration::need_a_block(scope) {
+    if migration::need_a_block(scope) {
         return Some(scope.time_ms());
     }
     let next_ms = queues(scope.protocol_version(), clock::has_leapt(scope))
         .filter_map(|queue| queue.next_ms(scope))
         .min()?;
     // A backlog asks for another block at once: the nodes tick whenever this time has moved.
-    let earliest_ms = if scope.has(Change::WorkLimits) {
-        scope.time_ms()
-    } else {
-        0
-    };
-    Some(next_ms.max(earliest_ms))
+    Some(next_ms.max(scope.time_ms()))
 }

@@ -10,7 +10,7 @@ use prost::Message;
 
 use crate::Claim;
 use crate::core::refuse::{ensure, invalid, precond, unauth};
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::{key_kinds, wire};
 
 /// How far in the future an action's expiry may be: 24 hours.
@@ -82,14 +82,11 @@ pub(crate) fn read<'a>(
         invalid("action.size", "", message)
     })?;
     let key: [u8; 32] = exactly("key", &action.key)?;
-    let signature = if scope.has(Change::MoreKeys) && action.signature.len() > 64 {
+    let signature = if action.signature.len() > 64 {
         Signature::Other(key_kinds::find(scope, &key), &action.signature)
     } else {
         let signature = exactly("signature", &action.signature)?;
-        ensure(
-            !scope.has(Change::StrictKeys) || key_kinds::is_canonical(&signature),
-            forged,
-        )?;
+        ensure(key_kinds::is_canonical(&signature), forged)?;
         Signature::Ed25519(signature)
     };
     let body: ActionBody = wire::decode("ActionBody", &action.body, scope.protocol_version())

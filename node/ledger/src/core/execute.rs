@@ -2,19 +2,22 @@
 
 use std::rc::Rc;
 
+use dctrl_proto::action::Payload;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{BlockApplied, Receipt, Recovery, Refusal, RefusalCode, SignedAction};
+use dctrl_proto::v1::{
+    BlockApplied, NodeUpgrade, Receipt, Recovery, Refusal, RefusalCode, SignedAction,
+};
 
 use crate::core::budget::{self, Account, Budget};
 use crate::core::caller::{Caller, Principal};
 use crate::core::envelope::{self, Envelope, Unverified};
 use crate::core::feature::Feature;
 use crate::core::refuse::ensure;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::void::{self, Steps};
 use crate::core::{
-    audit, deadlines, digest, index, keys, migration, protocol_version, receipts, recovery,
-    registry, tables, tree, wire,
+    audit, deadlines, digest, index, keys, migration, receipts, recovery, registry, switch, tables,
+    tree, wire,
 };
 use crate::{Applied, BlockInput, Claim, OneByOne, Signatures, StateRead};
 
@@ -106,15 +109,17 @@ pub(super) fn apply_steps(
     steps: &mut Steps,
 ) -> Applied {
     let mut scope = Scope::open(state, block.height, block.time_ms).with_steps(steps);
-    if scope.has(Change::Indexes) {
-        index::build(&mut scope);
-        migration::advance(&mut scope);
-    }
+    let asked = match switch::begin(&mut scope, block.transactions) {
+        Some(switch) => switch.recovery,
+        None => recovery::parse(block.transactions),
+    };
+    index::build(&mut scope);
+    migration::advance(&mut scope);
     let Outcomes {
         receipts,
         deferred,
         refused,
-    } = match recovery::parse(block.transactions) {
+    } = match asked {
         // Nothing else happens in this block. Deadlines and recounts give out addresses, invoices
         // and orders, so they wait until the counters have been moved.
         Some(asked) => {
@@ -128,6 +133,7 @@ pub(super) fn apply_steps(
             );
             Outcomes::default()
         }
+        None if scope.switched_to().is_some() => Outcomes::default(),
         None => {
             realign(&mut scope);
             deadlines::fire_due(&mut scope);
@@ -142,7 +148,7 @@ pub(super) fn apply_steps(
         receipts: receipts::digest(&receipts, scope.protocol_version()),
     };
     scope.emit("block", Event::Block(applied));
-    let work = scope.work();
+    let (work, underdeclared) = (scope.work(), scope.meter().underdeclared());
     audit::block(&scope);
     let next_deadline_ms = deadlines::next_ms(&scope);
     tree::follow(&mut scope);
@@ -154,6 +160,7 @@ pub(super) fn apply_steps(
         receipts,
         deferred,
         work,
+        underdeclared,
         next_roster,
         state_digest,
         next_deadline_ms,
@@ -181,10 +188,7 @@ fn call_features(scope: &mut Scope<'_>, hook: fn(&Feature) -> fn(&mut Scope<'_>)
 
 /// Executes a block's transactions in order, and defers those that exceed its budget.
 fn transactions(scope: &mut Scope<'_>, all: &[&[u8]], signatures: &dyn Signatures) -> Outcomes {
-    let examined = match scope.has(Change::WorkLimits) {
-        true => budget::examined(all),
-        false => all.len(),
-    };
+    let examined = budget::examined(all);
     receipts::forget(scope, examined);
     let mut outcomes = Outcomes::default();
     let (mut positions, mut actions) = (Vec::new(), Vec::new());
@@ -202,10 +206,9 @@ fn transactions(scope: &mut Scope<'_>, all: &[&[u8]], signatures: &dyn Signature
         }
     }
     let envelopes = open(scope, &actions, signatures);
-    let mut budget =
-        (scope.has(Change::WorkLimits)).then(|| Budget::new(scope, envelopes.iter().flatten()));
+    let mut budget = Budget::new(scope, envelopes.iter().flatten());
     for (position, envelope) in positions.into_iter().zip(envelopes) {
-        let ended = envelope.map(|envelope| transaction(scope, &envelope, budget.as_mut()));
+        let ended = envelope.map(|envelope| transaction(scope, &envelope, &mut budget));
         outcomes.add(position, ended.unwrap_or(Ended::Void));
     }
     outcomes.deferred.extend(examined..all.len());
@@ -245,7 +248,7 @@ pub(super) fn open(
     envelopes
 }
 
-fn transaction(scope: &mut Scope<'_>, envelope: &Envelope, budget: Option<&mut Budget>) -> Ended {
+fn transaction(scope: &mut Scope<'_>, envelope: &Envelope, budget: &mut Budget) -> Ended {
     let Ok(caller) = Caller::identify(scope, envelope) else {
         return Ended::Void;
     };
@@ -255,9 +258,6 @@ fn transaction(scope: &mut Scope<'_>, envelope: &Envelope, budget: Option<&mut B
     if envelope::leaves_no_row(envelope, scope.time_ms()) {
         return Ended::Void;
     }
-    let Some(budget) = budget else {
-        return Ended::Now(carry_out(scope, envelope, &caller));
-    };
     let account = Account::new(scope, caller.principal.clone(), envelope);
     let (before, left) = (scope.work(), budget.left(&account));
     if left == 0 {
@@ -294,7 +294,7 @@ fn carry_out(scope: &mut Scope<'_>, envelope: &Envelope, caller: &Caller) -> Rec
     };
     let signed = (&envelope.key[..], envelope.body.expires_at_ms);
     receipts::keep(scope, &receipt, signed, unused.then_some(request));
-    if protocol_version::approves(envelope) {
+    if envelope.body.name == NodeUpgrade::NAME {
         scope.count_upgrades();
     }
     receipt
@@ -309,9 +309,5 @@ fn run(
     fresh(unused, envelope, scope.time_ms())?;
     let kind = registry::find(&envelope.body.name, scope.protocol_version())?;
     let run = |scope: &mut Scope<'_>| kind.run(scope, caller, &envelope.body.payload);
-    if scope.has(Change::WorkLimits) {
-        scope.within(budget::ACTION, run)?
-    } else {
-        run(scope)
-    }
+    scope.within(budget::ACTION, run)?
 }

@@ -94,7 +94,7 @@ pub(crate) struct Feature {
     // Hooks that react to a change, within the action or deadline that made it.
     /// A member was saved with a different status. The id is empty for a new member.
     pub(crate) member_status_changed: fn(&mut Scope<'_>, &MemberId),
-    /// A member lost their last role at their home site. From protocol version 2 on.
+    /// A member lost their last role at their home site.
     pub(crate) member_left_home: fn(&mut Scope<'_>, &MemberId),
     /// A member lost their last role at some site.
     pub(crate) member_left_site: fn(&mut Scope<'_>, &MemberId, &SiteId),
@@ -104,7 +104,7 @@ pub(crate) struct Feature {
     pub(crate) node_removed: fn(&mut Scope<'_>, &str),
     /// What a right rested on has gone. Takes its kind and id, as in `identity::grants`.
     pub(crate) grant_ended: fn(&mut Scope<'_>, &str, &str),
-    /// A member's data at some sites was erased. From protocol version 2 on.
+    /// A member's data at some sites was erased.
     pub(crate) member_erased: fn(&mut Scope<'_>, &MemberId, &Reaches<'_>),
     /// Somebody has changed a member's roles, status or details, which belongs in their history.
     pub(crate) member_changed: fn(&mut Scope<'_>, MemberEvent),
@@ -129,7 +129,7 @@ pub(crate) struct Feature {
     /// A machine reported an access request made at the given time. Called after the report's
     /// reading is saved, and before its cash is.
     pub(crate) access_reported: fn(&mut Scope<'_>, &MachineId, &Passage, u64),
-    /// A machine has sent a heartbeat. From protocol version 2 on.
+    /// A machine has sent a heartbeat.
     pub(crate) machine_heard: fn(&mut Scope<'_>, &Machine, &MachineHeartbeat),
     /// A machine reports a sale that it made offline, or one that was undone.
     pub(crate) sale_reported: fn(&mut Scope<'_>, &Machine, &MachineReport),
@@ -197,7 +197,7 @@ impl SiteBlocker {
         }
     }
 
-    /// Marks records that others can address to a site unasked. From protocol version 3 on they do
+    /// Marks records that others can address to a site unasked. They do
     /// not block its removal. If any `exist_at` the site, its id is reserved instead.
     pub(crate) const fn reserving(mut self, exist_at: fn(&dyn StateRead, &SiteId) -> bool) -> Self {
         self.reserves = Some(exist_at);

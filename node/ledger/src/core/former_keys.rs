@@ -9,14 +9,14 @@ use crate::StateRead;
 use crate::core::caller::Principal;
 use crate::core::keys;
 use crate::core::refuse::{ensure, exists};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 
 /// By key: whose it was.
 pub(super) const OWNERS: &[u8] = b"former-key/";
 
 /// Notes the owner of a key that is about to be released.
 pub(super) fn remember(scope: &mut Scope<'_>, key: &[u8]) {
-    if scope.has(Change::KeysStayWithOwner) && let Some(owner) = Principal::find(scope, key)
+    if let Some(owner) = Principal::find(scope, key)
         // A partner can send any number of invitations.
         && !matches!(owner, Principal::Invitation(_))
     {
@@ -26,19 +26,13 @@ pub(super) fn remember(scope: &mut Scope<'_>, key: &[u8]) {
 
 /// Keeps a key for `who`, who will get it later. Anybody else who registered it would prevent that.
 pub(crate) fn reserve(scope: &mut Scope<'_>, key: &[u8], who: &Principal) {
-    if scope.has(Change::KeysStayWithOwner)
-        && !key.is_empty()
-        && require_own(&scope.view(), key, who).is_ok()
-    {
+    if !key.is_empty() && require_own(&scope.view(), key, who).is_ok() {
         scope.put_bytes([OWNERS, key].concat(), who.encode().as_bytes());
     }
 }
 
-/// Whose a key was. That is unknown if it was revoked before [`Change::KeysStayWithOwner`].
+/// Whose a key was. That is unknown for keys that were revoked before owners were recorded.
 pub(crate) fn owner(view: &View<'_>, key: &[u8]) -> Option<Principal> {
-    if !view.has(Change::KeysStayWithOwner) {
-        return None;
-    }
     Principal::decode(&view.state.get(&[OWNERS, key].concat())?)
 }
 
@@ -57,9 +51,7 @@ pub fn is_used(state: &dyn StateRead, key: &[u8], member_id: &MemberId) -> bool 
 
 /// Refuses to register a key for `who` if it was, or may have been, somebody else's.
 pub(crate) fn require_own(view: &View<'_>, key: &[u8], who: &Principal) -> Result<(), Refusal> {
-    if !view.has(Change::KeysStayWithOwner)
-        || Principal::find(view.state, key).as_ref() == Some(who)
-    {
+    if Principal::find(view.state, key).as_ref() == Some(who) {
         return Ok(());
     }
     let is_own = match (owner(view, key), who) {

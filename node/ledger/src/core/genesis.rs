@@ -8,12 +8,15 @@ use dctrl_proto::genesis::cluster_id;
 use dctrl_proto::v1::{Genesis, LedgerMeta, Refusal};
 
 use crate::core::founded::Founded;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::{audit, digest, index, keys, migration, tree};
 use crate::{Applied, MemoryState};
 
 /// Validates `genesis` and builds the state at height 0. It emits no events, because there is no
 /// certificate to cover them before the first block.
+///
+/// A genesis whose protocol version is no longer executed gets a placeholder, whose digest is not
+/// the one that its federation began with.
 ///
 /// # Errors
 /// Every problem of the genesis, not only the first.
@@ -39,10 +42,8 @@ pub fn genesis(genesis: &Genesis) -> Result<Applied, Vec<Refusal>> {
         genesis.created_at_ms,
     );
     scope.put(keys::GENESIS.to_vec(), genesis);
-    if scope.has(Change::Indexes) {
-        index::build(&mut scope);
-        migration::skip_all(&mut scope);
-    }
+    index::build(&mut scope);
+    migration::skip_all(&mut scope);
     for feature in scope.features() {
         (feature.found)(&mut scope, genesis);
     }
@@ -56,6 +57,7 @@ pub fn genesis(genesis: &Genesis) -> Result<Applied, Vec<Refusal>> {
         receipts: Vec::new(),
         deferred: Vec::new(),
         work: 0,
+        underdeclared: Vec::new(),
         next_roster: None,
         state_digest,
         next_deadline_ms: None,

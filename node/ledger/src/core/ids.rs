@@ -3,7 +3,6 @@
 //! Ids contain only letters, digits and `-`, so they cannot escape their segment of a key or topic.
 
 use dctrl_proto::calendar::Day;
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::text::Encrypted;
 use dctrl_proto::v1::Refusal;
 
@@ -162,9 +161,9 @@ pub(crate) fn name(field: &str, value: &str) -> Result<(), Refusal> {
 }
 
 /// Validates a member's name in a guard, where it may be encrypted.
-pub(crate) fn member_name(protocol_version: u32, field: &str, value: &str) -> Result<(), Refusal> {
+pub(crate) fn member_name(field: &str, value: &str) -> Result<(), Refusal> {
     let fits = |encrypted| personal::clear_bytes("Member", &encrypted) <= TEXT_BYTES_MAX;
-    if Change::EncryptedTexts.is_in(protocol_version) && Encrypted::parse(value).is_some_and(fits) {
+    if Encrypted::parse(value).is_some_and(fits) {
         return Ok(());
     }
     name(field, value)

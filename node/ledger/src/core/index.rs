@@ -1,9 +1,9 @@
 //! Finds rows by something other than their key, without walking their table.
 //!
 //! A feature declares an [`Index`] or a [`Total`] over one of its tables, and every write to that
-//! table keeps it current. Both are rows of the state, so they exist from protocol version 2 on.
-//! A federation that upgrades builds them over its next blocks. Until one is complete, its readers
-//! walk the table as before, and get the same answer.
+//! table keeps it current. Both are rows of the state. A federation that upgrades builds new ones
+//! over its next blocks, or in its switch block. Until one is complete, its readers walk the table,
+//! and get the same answer.
 
 use std::sync::LazyLock;
 
@@ -14,7 +14,7 @@ use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::keys::{INDEX_PROGRESS, INDEXED, TOTALS, text};
 use crate::core::scope::Scope;
-use crate::core::{budget, feature, tables};
+use crate::core::{feature, tables};
 
 /// Rows that are read at once while an index is built.
 const BUILD_ROWS: usize = 64;
@@ -97,7 +97,7 @@ impl Index {
         let prefix = self.prefix(group);
         let row = |(entry, _): (Vec<u8>, Vec<u8>)| {
             let key = [self.table, &entry[prefix.len()..]].concat();
-            tables::read(state, &key).expect("an indexed row is there")
+            tables::read_listed(state, &key).expect("an indexed row is there")
         };
         tables::walk(state, &prefix).take(count).map(row).collect()
     }
@@ -123,7 +123,7 @@ impl Index {
             let group = &rest[..length.parse().expect("a group's length is a number")];
             let prefix = self.prefix(group);
             let key = [self.table, &entry[prefix.len()..]].concat();
-            samples.extend(tables::read(state, &key));
+            samples.extend(tables::read_listed(state, &key));
             after = Some([prefix, vec![u8::MAX]].concat());
         }
         samples
@@ -211,7 +211,7 @@ pub(crate) fn follow(scope: &mut Scope<'_>, key: &[u8], value: Option<&[u8]>) {
 
 /// Adds existing rows to unfinished indexes, until this block's budget runs out.
 pub(crate) fn build(scope: &mut Scope<'_>) {
-    let work_max = scope.work() + budget::QUEUE_WORK;
+    let work_max = scope.migration_work_max();
     for derived in of(scope.protocol_version()) {
         let progress = text(INDEX_PROGRESS, derived.name());
         let mut last = scope.get(&progress);

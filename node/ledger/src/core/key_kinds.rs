@@ -25,7 +25,7 @@ pub(crate) fn check(key: &MemberKey) -> Result<(), Refusal> {
     let kind =
         KeyKind::try_from(key.kind).map_err(|_| wrong("key.kind", "There is no such kind."))?;
     match kind {
-        // Older protocol versions do not know it, and newer ones have `passkey.add`.
+        // Passkeys are added with `passkey.add`.
         KeyKind::Passkey => return Err(wrong("key.kind", "There is no such kind.")),
         KeyKind::Ed25519 => {
             ensure(key.public.is_empty(), || {

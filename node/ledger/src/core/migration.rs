@@ -1,10 +1,9 @@
 //! Brings the rows of an older protocol version up to date, a part in each block.
 //!
-//! Migrations run one after another, in the order of the features, from the first block of
-//! protocol version 2 on. A federation that is founded with that version has none to do.
+//! Migrations run one after another, in the order of the features, in the blocks after an
+//! upgrade or all at once in a [switch block](super::switch). A new federation has none to do.
 
 use crate::StateRead;
-use crate::core::budget;
 use crate::core::keys::{MIGRATIONS, text};
 use crate::core::scope::{Scope, View};
 
@@ -31,6 +30,11 @@ impl Migration {
         self.progress(state).as_deref() == Some(DONE)
     }
 
+    /// Whether migrations have started, and this one has not finished.
+    pub(crate) fn is_pending(&self, state: &dyn StateRead) -> bool {
+        !self.is_done(state) && !state.scan(MIGRATIONS, None, 1).is_empty()
+    }
+
     /// Visits up to `count` more rows, and stops early once the block's work has reached `work_max`.
     pub(crate) fn visit_next(&self, scope: &mut Scope<'_>, count: usize, work_max: u64) {
         let rows = scope.scan(self.table, self.progress(scope).as_deref(), count);
@@ -53,15 +57,10 @@ fn all(view: &View<'_>) -> impl Iterator<Item = &'static Migration> + use<> {
 }
 
 /// Whether migrations have started and are not all finished.
-pub(crate) fn are_running(view: &View<'_>) -> bool {
-    are_running_up_to(view.state, view.protocol_version)
-}
-
-/// Like [`are_running`], but ignores the migrations of later protocol versions.
-pub(crate) fn are_running_up_to(state: &dyn StateRead, protocol_version: u32) -> bool {
-    let all = super::feature::of(protocol_version).flat_map(|feature| feature.migrations);
-    all.last().is_some_and(|last| !last.is_done(state))
-        && !state.scan(MIGRATIONS, None, 1).is_empty()
+fn are_running(view: &View<'_>) -> bool {
+    all(view)
+        .last()
+        .is_some_and(|last| last.is_pending(view.state))
 }
 
 /// Whether migrations ask for the next block. Those of a new version do so only after its first
@@ -90,7 +89,7 @@ pub(crate) fn advance(scope: &mut Scope<'_>) {
     {
         return;
     }
-    let work_max = scope.work() + budget::QUEUE_WORK;
+    let work_max = scope.migration_work_max();
     for migration in all(&scope.view()) {
         while !migration.is_done(scope) {
             if scope.work() >= work_max {

@@ -1,19 +1,35 @@
-//! Finds the protocol version of an earlier block.
+//! Finds the protocol version of an earlier block, for reading what that block has stored.
 //!
 //! [`dctrl_proto::protocol_version`] lists what each version changed, and `identity::nodes` counts
 //! the approvals that raise it.
 
-use dctrl_proto::action::Payload;
-use dctrl_proto::v1::NodeUpgrade;
-
 use crate::StateRead;
-use crate::core::envelope::Envelope;
 use crate::core::{keys, tables};
 
-/// Whether the action approves a higher protocol version. Version 0 has no such
-/// action: it refuses it, and the refusal's receipt is the approval.
-pub(crate) fn approves(envelope: &Envelope) -> bool {
-    envelope.body.name == NodeUpgrade::NAME
+/// The first protocol version that stored something in today's way.
+#[derive(Clone, Copy)]
+pub(crate) struct Since(u32);
+
+/// A new node joins the roster as a standby.
+pub(crate) const STANDBYS: Since = Since(2);
+/// A receipt that traces a member is stored with its expiry.
+pub(crate) const TRACES_EXPIRE: Since = Since(2);
+/// The log for reports has the day on which a member joined.
+pub(crate) const JOINING_DAYS: Since = Since(2);
+/// A node's duties end when it is removed.
+pub(crate) const CUSTODY_ENDS: Since = Since(3);
+/// A side chain limits its blocks and what it stores. It keeps the version that it was founded with.
+pub(crate) const SIDE_CHAIN_LIMITS: Since = Since(3);
+
+impl Since {
+    pub(crate) fn is_in(self, protocol_version: u32) -> bool {
+        protocol_version >= self.0
+    }
+
+    /// Whether the block at `height` ran under such a version.
+    pub(crate) fn was_at(self, state: &dyn StateRead, height: u64) -> bool {
+        self.is_in(at(state, height))
+    }
 }
 
 /// The protocol version that the block at `height` ran under.

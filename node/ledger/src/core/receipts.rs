@@ -5,7 +5,7 @@
 //! Heartbeats and observations that supersede each other never stop arriving, so their rows are
 //! deleted [`KEPT_MS`] after the action expires. That uses consensus time, so all nodes agree.
 //!
-//! From protocol version 2 on, receipts that only trace what a member did, such as opening a door,
+//! Receipts that only trace what a member did, such as opening a door,
 //! are deleted after the retention time of the member's club. Their digest stays, because the
 //! proofs of the other receipts in their block need it.
 //!
@@ -19,7 +19,7 @@ use dctrl_proto::v1::Receipt;
 use prost::Message;
 
 use crate::core::migration::Migration;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::{feature, keys, protocol_version, registry, tables};
 use crate::{EXPIRY_AHEAD_MS_MAX, StateRead};
 
@@ -41,7 +41,7 @@ pub(crate) static OLD_TRACES: Migration = Migration {
         let Some(receipt) = find(scope, action_id) else {
             return;
         };
-        if !Change::Retention.is_in(protocol_version::at(scope, receipt.height))
+        if !protocol_version::TRACES_EXPIRE.was_at(scope, receipt.height)
             && is_trace(scope, &receipt.name)
         {
             let expires_at_ms = receipt.time_ms + EXPIRY_AHEAD_MS_MAX;
@@ -111,7 +111,7 @@ pub(crate) fn keep(
     scope.put(keys::receipt(&receipt.action_id), receipt);
     let ends_ms = if !is_for_ever(&receipt.name, scope.protocol_version()) {
         Some(forgotten_at_ms(expires_at_ms))
-    } else if scope.has(Change::Retention) && is_trace(scope, &receipt.name) {
+    } else if is_trace(scope, &receipt.name) {
         Some(trace_ends_ms(scope, receipt, signer, expires_at_ms))
     } else {
         None
@@ -143,9 +143,7 @@ pub(crate) fn forget(scope: &mut Scope<'_>, actions: usize) {
             break;
         }
         let (_, action_id) = keys::parse_forgotten(&expiry_key);
-        if scope.has(Change::Retention) {
-            keep_digest(scope, action_id);
-        }
+        keep_digest(scope, action_id);
         scope.delete(keys::receipt(action_id));
         if !request.is_empty() {
             scope.delete(request);

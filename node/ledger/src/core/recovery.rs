@@ -10,14 +10,14 @@
 use dctrl_proto::v1::Recovery;
 use prost::Message;
 
-use super::scope::{Change, Scope};
+use super::scope::Scope;
 use super::tables;
 use crate::StateRead;
 
 /// How many recoveries there have been.
 pub(crate) const COUNT: &[u8] = b"recoveries";
 
-/// The time of the last one, from protocol version 3 on.
+/// The time of the last one.
 pub(crate) const LAST: &[u8] = b"last-recovery";
 /// When a fob or a key was last revoked.
 pub(crate) const REVOKED: &[u8] = b"last-revocation";
@@ -50,17 +50,11 @@ pub fn last_revocation_ms(state: &dyn StateRead) -> u64 {
 }
 
 pub(crate) fn note_revocation(scope: &mut Scope<'_>) {
-    if scope.has(Change::CatchingUp) {
-        scope.put(REVOKED.to_vec(), &scope.time_ms());
-    }
+    scope.put(REVOKED.to_vec(), &scope.time_ms());
 }
 
-pub(super) fn carry_out(scope: &mut Scope<'_>, mut recovery: Recovery) {
-    if scope.has(Change::CatchingUp) {
-        scope.put(LAST.to_vec(), &scope.time_ms());
-    } else {
-        recovery.lost_recoveries = 0;
-    }
+pub(super) fn carry_out(scope: &mut Scope<'_>, recovery: Recovery) {
+    scope.put(LAST.to_vec(), &scope.time_ms());
     // Each lost recovery has skipped numbers, too, and those after them may have been used.
     for _ in 0..=recovery.lost_recoveries.min(LOST_MAX) {
         scope.put(COUNT.to_vec(), &(count(scope) + 1));

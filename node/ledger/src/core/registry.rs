@@ -12,17 +12,21 @@ use crate::StateRead;
 use crate::core::caller::{Caller, Principal};
 use crate::core::personal::ActionTexts;
 use crate::core::refuse::{invalid, not_found};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::wording::{nearest_action, quoted};
-use crate::core::{feature, personal, wire};
+use crate::core::{budget, feature, personal, wire};
 
 /// An action's three required steps: validate the input, check it against the state, and execute.
 pub(crate) trait Action: Payload {
     /// The data that `guard` passes on to `execute`.
     type Plan;
 
-    /// A second permission whose holders get as far as the guard, from protocol version 2 on.
+    /// A second permission whose holders get as far as the guard.
     const ALSO_WITH: Option<Permission> = None;
+
+    /// What the action costs besides the rows that it writes and scans, in the units of
+    /// [`meter`](super::meter). It pays for reading single rows, and is part of the protocol.
+    const COST: u64 = budget::STEP_COST;
 
     /// A node tries out an action with a longer payload in full before it admits it.
     const ORDINARY_BYTES_MAX: usize = 8 << 10;
@@ -48,6 +52,7 @@ pub(crate) struct ActionKind {
     pub(crate) description: &'static Description,
     pub(crate) readers: fn(&[u8], &dyn StateRead, &Principal) -> Option<ActionTexts>,
     pub(crate) ordinary_bytes_max: usize,
+    cost: u64,
     also_with: Option<Permission>,
     check: fn(&[u8], u32) -> Result<(), Refusal>,
     guard: fn(&View<'_>, &Caller, &[u8]) -> Result<(), Refusal>,
@@ -60,6 +65,7 @@ pub(crate) const fn action<A: Action>() -> ActionKind {
         description: A::ACTION,
         readers: |payload, state, signer| A::decode(payload).ok()?.readers(state, signer),
         ordinary_bytes_max: A::ORDINARY_BYTES_MAX,
+        cost: A::COST,
         also_with: A::ALSO_WITH,
         check: |payload, protocol_version| parse::<A>(payload, protocol_version).map(drop),
         guard: guard::<A>,
@@ -112,8 +118,10 @@ impl ActionKind {
         caller: &Caller,
         payload: &[u8],
     ) -> Result<String, Refusal> {
-        self.admit(caller, &scope.view())?;
-        (self.run)(scope, caller, payload)
+        scope.declaring(self.description.name, self.cost, |scope| {
+            self.admit(caller, &scope.view())?;
+            (self.run)(scope, caller, payload)
+        })
     }
 
     fn admit(&self, caller: &Caller, view: &View<'_>) -> Result<(), Refusal> {
@@ -128,11 +136,11 @@ impl ActionKind {
             caller.require_role(self.description.signers)?;
             return caller.require_in_time(view.time_ms);
         }
-        if is_open_to(Restricted::Suspended) && view.has(Change::WayOut) {
+        if is_open_to(Restricted::Suspended) {
             caller.require_role(self.description.signers)?;
             return caller.require_key_for(self.description, view.time_ms);
         }
-        match self.also_with.filter(|_| view.has(Change::StaffAssist)) {
+        match self.also_with {
             Some(permission) if caller.may_with(self.description, permission, view).is_ok() => {
                 Ok(())
             }
@@ -147,7 +155,7 @@ fn parse<A: Action>(payload: &[u8], protocol_version: u32) -> Result<A, Refusal>
             let message = format!("Not a payload of {}: {error}.", A::NAME);
             invalid("action.payload", "payload", message)
         })?;
-    if A::ACTION.has_personal_texts && Change::EncryptedTexts.is_in(protocol_version) {
+    if A::ACTION.has_personal_texts {
         personal::with_stand_ins(&action).check()?;
     } else {
         action.check()?;

@@ -17,7 +17,7 @@ use crate::core::meter::{Exceeded, Limits, Meter};
 use crate::core::records::RecordEvent;
 use crate::core::void::Steps;
 use crate::core::votes::Federation;
-use crate::core::{index, keys, tables};
+use crate::core::{budget, index, keys, tables};
 use crate::{Overlay, StateRead};
 
 /// Write access to the state for handlers. Handlers cannot fail, because every check that could
@@ -29,6 +29,8 @@ pub(crate) struct Scope<'s> {
     federation: Federation,
     /// The protocol version that this block runs under.
     protocol_version: u32,
+    /// Whether this is a switch block.
+    is_switch: bool,
     /// Whether to count approvals of newer protocol versions at the end of the block.
     counts_upgrades: bool,
     height: u64,
@@ -62,6 +64,7 @@ pub(crate) struct View<'v> {
 
 impl View<'_> {
     /// Whether the protocol version in force includes this change.
+    #[allow(dead_code, reason = "not every version changes a guard")]
     pub(crate) fn has(&self, change: Change) -> bool {
         change.is_in(self.protocol_version)
     }
@@ -120,18 +123,21 @@ impl<'s> Scope<'s> {
         height: u64,
         time_ms: u64,
     ) -> Self {
+        let meter = Rc::<Meter>::default();
+        meter.count_reads(!Change::DeclaredCosts.is_in(meta.rules));
         Self {
             state: Overlay::new(state),
             founded,
             federation: Federation::of(meta.seats.clone()),
             protocol_version: meta.rules,
+            is_switch: false,
             counts_upgrades: false,
             meta,
             height,
             time_ms,
             outputs: Vec::new(),
             next_roster: None,
-            meter: Rc::default(),
+            meter,
             share_end: u64::MAX,
             steps: None,
         }
@@ -177,6 +183,20 @@ impl<'s> Scope<'s> {
     /// Counts work other than reading, writing and emitting.
     pub(crate) fn charge(&self, units: u64) {
         self.meter.charge(units);
+    }
+
+    pub(crate) fn meter(&self) -> &Meter {
+        &self.meter
+    }
+
+    /// Runs an action or a deadline at the cost that it declares.
+    pub(crate) fn declaring<T>(
+        &mut self,
+        name: &str,
+        cost: u64,
+        run: impl FnOnce(&mut Self) -> T,
+    ) -> T {
+        Rc::clone(&self.meter).declaring(name, cost, || run(self))
     }
 
     /// Runs an action or a deadline. If it exceeds a limit, it is stopped and rolled back.
@@ -296,7 +316,30 @@ impl<'s> Scope<'s> {
 
     /// Switches to this protocol version, starting with the next block.
     pub(crate) fn take_up(&mut self, protocol_version: u32) {
-        let since_height = self.height + 1;
+        self.raise_version(protocol_version, self.height + 1);
+    }
+
+    /// Makes this a switch block, which runs under this version.
+    pub(crate) fn switch_to(&mut self, protocol_version: u32) {
+        (self.is_switch, self.protocol_version) = (true, protocol_version);
+        self.meter.count_reads(!self.has(Change::DeclaredCosts));
+        self.raise_version(protocol_version, self.height);
+    }
+
+    /// The new protocol version, if this is a switch block.
+    pub(crate) fn switched_to(&self) -> Option<u32> {
+        self.is_switch.then_some(self.protocol_version)
+    }
+
+    /// The work at which building indexes, or migrating, has to stop in this block.
+    pub(crate) fn migration_work_max(&self) -> u64 {
+        match self.is_switch {
+            true => u64::MAX,
+            false => self.work() + budget::QUEUE_WORK,
+        }
+    }
+
+    fn raise_version(&mut self, protocol_version: u32, since_height: u64) {
         self.put_bytes(
             keys::protocol_version(protocol_version),
             &since_height.to_be_bytes(),
@@ -370,9 +413,7 @@ impl<'s> Scope<'s> {
     fn write(&mut self, key: Vec<u8>, value: Option<Vec<u8>>) {
         self.meter
             .write(key.len() + value.as_ref().map_or(0, Vec::len));
-        if self.has(Change::Indexes) {
-            index::follow(self, &key, value.as_deref());
-        }
+        index::follow(self, &key, value.as_deref());
         match value {
             Some(value) => self.state.put(key, value),
             None => self.state.delete(key),
@@ -430,8 +471,14 @@ impl StateRead for Scope<'_> {
         let rows = self.state.scan(prefix, after, limit);
         self.charge(1 + self.state.skipped(prefix, after, limit) as u64);
         for (_, value) in &rows {
-            self.meter.read(value.len());
+            self.meter.scanned(value.len());
         }
         rows
+    }
+
+    fn get_listed(&self, key: &[u8]) -> Option<Vec<u8>> {
+        let value = self.state.get(key);
+        self.meter.scanned(value.as_ref().map_or(0, Vec::len));
+        value
     }
 }

@@ -26,6 +26,11 @@ pub trait StateRead {
     /// only keys greater than `after` if it is given.
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Vec<(Vec<u8>, Vec<u8>)>;
 
+    /// Like `get`, for a row that a scan of an index has led to. It costs as much as a scanned row.
+    fn get_listed(&self, key: &[u8]) -> Option<Vec<u8>> {
+        self.get(key)
+    }
+
     /// The node's cache for queries and the height of this state, if it is a stored one.
     fn cache(&self) -> Option<(&Cache, u64)> {
         None

@@ -17,6 +17,11 @@ pub(crate) fn read<M: Message + Default>(state: &dyn StateRead, key: &[u8]) -> O
     state.get(key).map(|value| decode(key, &value))
 }
 
+/// The message at a key that a scan has led to. It costs as much as a scanned row.
+pub(crate) fn read_listed<M: Message + Default>(state: &dyn StateRead, key: &[u8]) -> Option<M> {
+    state.get_listed(key).map(|value| decode(key, &value))
+}
+
 /// The messages at keys that must be there, read in steps. Keys in ascending order are read fastest.
 pub(crate) fn read_all<M: Message + Default>(
     state: &dyn StateRead,

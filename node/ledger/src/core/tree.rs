@@ -1,4 +1,4 @@
-//! The Merkle tree that proves single rows against the state digest, from protocol version 1 on.
+//! The Merkle tree that proves single rows against the state digest.
 //! [`dctrl_proto::proof`] defines its shape.
 //!
 //! It only covers tables marked [`Provable`], because each change rewrites several cells. Cells are
@@ -16,7 +16,7 @@ use crate::core::audience::{self, Reader};
 use crate::core::audit::Findings;
 use crate::core::keys::{CELLS, GROWING, ROOT};
 use crate::core::refuse::{invalid, unavailable};
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::{digest, feature, tables};
 
 /// How many pre-existing rows each block adds to the tree.
@@ -75,9 +75,6 @@ fn leaf(key_path: &[u8; 32], salt: &[u8; SALT_BYTES], value: &[u8]) -> Vec<u8> {
 
 /// Updates the tree with the block's changes.
 pub(crate) fn follow(scope: &mut Scope<'_>) {
-    if !scope.has(Change::StateProofs) {
-        return;
-    }
     let provables = scope.features().flat_map(|feature| feature.provable);
     let changed = provables.flat_map(|one| scope.changed(one.table));
     let mut keys: Vec<_> = changed
@@ -109,7 +106,8 @@ pub(crate) fn follow(scope: &mut Scope<'_>) {
 
 /// Adds the next batch of keys that predate the tree. Returns whether it was the last.
 fn grow(scope: &mut Scope<'_>, keys: &mut Vec<Vec<u8>>) -> bool {
-    let (after, mut left) = (scope.get(GROWING), GROWN_PER_BLOCK);
+    let after = scope.get(GROWING);
+    let mut left = scope.switched_to().map_or(GROWN_PER_BLOCK, |_| usize::MAX);
     for table in provable_tables(scope.protocol_version()) {
         if after
             .as_ref()
@@ -229,7 +227,7 @@ pub fn prove(state: &dyn StateRead, reader: &Reader, key: &str) -> Result<RowPro
     state.get(ROOT).ok_or_else(|| {
         unavailable(
             "proof.rules",
-            "Rows can be proven some blocks after rules 1 were taken up.",
+            "Rows can be proven once the upgrade has finished.",
         )
     })?;
     let (rows, value) = (

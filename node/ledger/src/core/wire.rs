@@ -1,59 +1,24 @@
 //! Reads protobuf messages the way a given protocol version knows them.
 //!
 //! The refusal of a damaged payload is stored in a receipt, so it is part of the state's digest.
-//! This module therefore decides what is damaged and how that is worded, and prost only decodes
+//! This module therefore decides what is damaged, and prost only decodes
 //! bytes that have passed. Fields that came with a later version are dropped first, so adding a
 //! field to a payload does not change old blocks.
 //!
-//! Versions 0 and 1 were released with the verdicts and the wording of prost 0.14.4, which are
-//! reproduced here. An intact payload costs one pass over its bytes and no allocation.
+//! An intact payload costs one pass over its bytes and no allocation.
 
 mod reader;
 mod schema;
 
-use std::fmt;
-
-use dctrl_proto::protocol_version::Change;
 use prost::Message;
 
-use reader::{DEPTH_MAX, Fault, Reader, WireType};
+use reader::{DEPTH_MAX, Reader, WireType};
 use schema::{Field, Kind, Layout, SCHEMA};
 
-/// Why some bytes are not the expected message, in the words of one protocol version.
-#[derive(Debug)]
-pub struct Malformed {
-    /// Missing if the version does not give details.
-    detail: Option<Detail>,
-}
-
-#[derive(Debug)]
-struct Detail {
-    fault: Fault,
-    /// The message and field names around the fault, innermost first.
-    path: Vec<(&'static str, &'static str)>,
-}
-
-impl From<Fault> for Detail {
-    fn from(fault: Fault) -> Self {
-        let path = Vec::new();
-        Self { fault, path }
-    }
-}
-
-impl fmt::Display for Malformed {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Some(Detail { fault, path }) = &self.detail else {
-            return f.write_str("the bytes are damaged or belong to another kind of message");
-        };
-        f.write_str("failed to decode Protobuf message: ")?;
-        for (message, field) in path {
-            write!(f, "{message}.{field}: ")?;
-        }
-        fault.fmt(f)
-    }
-}
-
-impl std::error::Error for Malformed {}
+/// The bytes are not the expected message.
+#[derive(Debug, thiserror::Error)]
+#[error("the bytes are damaged or belong to another kind of message")]
+pub struct Malformed;
 
 /// Decodes `M`, whose name in the `.proto` files is `name`, as `protocol_version` knows it.
 ///
@@ -64,10 +29,8 @@ pub fn decode<M: Message + Default>(
     bytes: &[u8],
     protocol_version: u32,
 ) -> Result<M, Malformed> {
-    let stripped = known_fields(name, bytes, protocol_version).map_err(|detail| Malformed {
-        detail: (!Change::PlainDecodingErrors.is_in(protocol_version)).then_some(detail),
-    })?;
-    M::decode(stripped.as_deref().unwrap_or(bytes)).map_err(|_| Malformed { detail: None })
+    let stripped = known_fields(name, bytes, protocol_version)?;
+    M::decode(stripped.as_deref().unwrap_or(bytes)).map_err(|_| Malformed)
 }
 
 /// Checks the bytes. If they have fields that the version does not know, returns a copy without.
@@ -75,7 +38,7 @@ fn known_fields(
     name: &str,
     bytes: &[u8],
     protocol_version: u32,
-) -> Result<Option<Vec<u8>>, Detail> {
+) -> Result<Option<Vec<u8>>, Malformed> {
     let layout = SCHEMA.named(name);
     let mut check = Check {
         reader: Reader(bytes),
@@ -86,11 +49,11 @@ fn known_fields(
     let stripped = check
         .has_unknown
         .then(|| strip(layout, bytes, protocol_version));
-    Ok(stripped.transpose()?)
+    stripped.transpose()
 }
 
 /// One pass over a message. A nested field may run past the end of its message, which is noticed
-/// only after it has been read: the order of the faults is part of the released wording.
+/// only after it has been read.
 struct Check<'a> {
     reader: Reader<'a>,
     protocol_version: u32,
@@ -99,7 +62,7 @@ struct Check<'a> {
 
 impl Check<'_> {
     /// Reads fields until only `left` bytes remain. `depth` more levels may be nested in them.
-    fn fields(&mut self, layout: &Layout, left: usize, depth: u32) -> Result<(), Detail> {
+    fn fields(&mut self, layout: &Layout, left: usize, depth: u32) -> Result<(), Malformed> {
         while self.reader.is_before(left)? {
             let (number, wire_type) = self.reader.key()?;
             let Some(field) = layout.field(number, self.protocol_version) else {
@@ -107,15 +70,12 @@ impl Check<'_> {
                 self.reader.skip(number, wire_type, depth)?;
                 continue;
             };
-            self.value(field, wire_type, depth).map_err(|mut detail| {
-                detail.path.push((layout.name, field.name));
-                detail
-            })?;
+            self.value(field, wire_type, depth)?;
         }
         Ok(())
     }
 
-    fn value(&mut self, field: &Field, wire_type: WireType, depth: u32) -> Result<(), Detail> {
+    fn value(&mut self, field: &Field, wire_type: WireType, depth: u32) -> Result<(), Malformed> {
         match field.kind {
             Kind::Varints if wire_type == WireType::Delimited => {
                 let left = self.reader.left_after_delimited()?;
@@ -133,11 +93,11 @@ impl Check<'_> {
             }
             Kind::Text => {
                 wire_type.require(WireType::Delimited)?;
-                str::from_utf8(self.reader.delimited()?).map_err(|_| Fault::NotUtf8)?;
+                str::from_utf8(self.reader.delimited()?).map_err(|_| Malformed)?;
             }
             Kind::Message(inner) => {
                 wire_type.require(WireType::Delimited)?;
-                let depth = depth.checked_sub(1).ok_or(Fault::TooDeep)?;
+                let depth = depth.checked_sub(1).ok_or(Malformed)?;
                 let left = self.reader.left_after_delimited()?;
                 self.fields(SCHEMA.at(inner), left, depth)?;
             }
@@ -147,7 +107,7 @@ impl Check<'_> {
 }
 
 /// Copies a checked message without the fields that the version does not know.
-fn strip(layout: &Layout, bytes: &[u8], protocol_version: u32) -> Result<Vec<u8>, Fault> {
+fn strip(layout: &Layout, bytes: &[u8], protocol_version: u32) -> Result<Vec<u8>, Malformed> {
     let mut kept = Vec::with_capacity(bytes.len());
     let mut reader = Reader(bytes);
     while !reader.0.is_empty() {

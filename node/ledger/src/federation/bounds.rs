@@ -1,6 +1,6 @@
 //! Registers what keeps one participant from blocking or overloading the others.
 //!
-//! These tables, indexes and hooks belong to older features, but exist from protocol version 3 on.
+//! These tables, indexes and hooks serve other features, but have a later place in the order.
 
 use crate::club::contracts;
 use crate::community::equipment;

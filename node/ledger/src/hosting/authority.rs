@@ -8,7 +8,7 @@ use crate::core::feature::Feature;
 use crate::core::index::{Derived, Index};
 use crate::core::keys::text;
 use crate::core::migration::Migration;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::hosting::{addons, webhooks};
 use crate::identity::grants::{self, Grant, PUBLISHER, WEBHOOK};
@@ -73,9 +73,7 @@ pub(super) fn record_webhook(scope: &mut Scope<'_>, hook: &Webhook, by: &MemberI
 
 /// Whoever resumes a webhook that has lost its owner takes it over.
 pub(super) fn resume_webhook(scope: &mut Scope<'_>, hook: &Webhook, by: &MemberId) {
-    if scope.has(Change::AuthorityEnds)
-        && grants::find(scope, WEBHOOK, &row(&hook.site_id, &hook.id)).is_none()
-    {
+    if grants::find(scope, WEBHOOK, &row(&hook.site_id, &hook.id)).is_none() {
         record_webhook(scope, hook, by);
     }
 }
@@ -86,9 +84,6 @@ pub(super) fn forget_webhook(scope: &mut Scope<'_>, hook: &Webhook) {
 
 /// Lets a publisher's right rest on their admin role or membership at the site, if they have one.
 pub(super) fn record_publisher(scope: &mut Scope<'_>, addon: &Addon) {
-    if !scope.has(Change::AuthorityEnds) {
-        return;
-    }
     forget_publisher(scope, addon);
     let (site_id, by) = (&addon.site_id, &addon.publisher_id);
     let mut permissions = [Permission::Read, Permission::Tab].into_iter();
@@ -103,19 +98,16 @@ pub(super) fn record_publisher(scope: &mut Scope<'_>, addon: &Addon) {
 }
 
 pub(super) fn forget_publisher(scope: &mut Scope<'_>, addon: &Addon) {
-    if scope.has(Change::AuthorityEnds) {
-        let row = row(&addon.site_id, &addon.id);
-        grants::forget(scope, PUBLISHER, &row);
-        scope.delete_if_present(text(UNPUBLISHED, &row));
-    }
+    let row = row(&addon.site_id, &addon.id);
+    grants::forget(scope, PUBLISHER, &row);
+    scope.delete_if_present(text(UNPUBLISHED, &row));
 }
 
 /// Whether an add-on still takes its publisher's releases.
 pub(super) fn has_publisher(view: &View<'_>, addon: &Addon) -> bool {
     let row = row(&addon.site_id, &addon.id);
-    !view.has(Change::AuthorityEnds)
-        || (view.state.get(&text(UNPUBLISHED, &row)).is_none()
-            && !grants::has_ended(view.state, PUBLISHER, &row))
+    view.state.get(&text(UNPUBLISHED, &row)).is_none()
+        && !grants::has_ended(view.state, PUBLISHER, &row)
 }
 
 fn grant_ended(scope: &mut Scope<'_>, kind: &str, row: &str) {

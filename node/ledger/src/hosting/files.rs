@@ -16,7 +16,7 @@ use crate::core::index::{Derived, Index};
 use crate::core::keys::text;
 use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::{ensure, exhausted, invalid, not_found};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::{responsibility, sites};
 
@@ -151,7 +151,7 @@ fn require_operator_room(
     name: &str,
     bytes: u64,
 ) -> Result<(), Refusal> {
-    if !view.has(Change::BoundedWork) || !responsibility::is_enforced(view) {
+    if !responsibility::is_enforced(view) {
         return Ok(());
     }
     let state = view.state;

@@ -8,7 +8,7 @@ use dctrl_proto::v1::{Guest, Member, MemberId, Partner, Refusal, SiteId};
 use crate::StateRead;
 use crate::core::keys::text;
 use crate::core::refuse::{denied, ensure};
-use crate::core::scope::{Change, View};
+use crate::core::scope::View;
 use crate::core::tables;
 use crate::identity::members;
 use crate::identity::sites::{self, rights};
@@ -53,13 +53,11 @@ pub(crate) fn is_shut_out(view: &View<'_>, member_id: &MemberId, site_id: &SiteI
         partner.welcomes
             && sites::lineage(state, site_id).any(|site| partner.site_ids.contains(&site.id))
     };
-    view.has(Change::BoundedWork)
-        && guest(state, member_id).is_some_and(|it| {
-            !tables::read(state, &text(PARTNERS, &it.partner_id)).is_some_and(is_open)
-        })
-        && !rights::roles(state, member_id, site_id)
-            .iter()
-            .any(|role| is_admin_role(role))
+    guest(state, member_id).is_some_and(|it| {
+        !tables::read(state, &text(PARTNERS, &it.partner_id)).is_some_and(is_open)
+    }) && !rights::roles(state, member_id, site_id)
+        .iter()
+        .any(|role| is_admin_role(role))
 }
 
 /// Refuses a guest's prepaid balance where they are not welcome.

@@ -16,7 +16,7 @@ use crate::core::feature::Feature;
 use crate::core::index::Derived;
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, unauth};
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::sites::{self, rights};
 use crate::identity::{club_records, invitations, members, nodes, responsibility};
@@ -193,9 +193,7 @@ pub(crate) fn find(state: &dyn StateRead, kind: &str, id: &str) -> Option<Grant>
 
 /// Records what a right rests on.
 pub(crate) fn save(scope: &mut Scope<'_>, kind: &str, id: &str, grant: &Grant) {
-    if scope.has(Change::AuthorityEnds) {
-        scope.put(key(kind, id), grant);
-    }
+    scope.put(key(kind, id), grant);
 }
 
 /// Records it for a right from before the upgrade, which ends at once if its reason has gone.
@@ -208,8 +206,7 @@ pub(crate) fn adopt(scope: &mut Scope<'_>, kind: &str, id: &str, grant: &Grant) 
 
 /// Lets something that an everyday key has made rest on the same as that key.
 pub(crate) fn derive(scope: &mut Scope<'_>, caller: &Caller, kind: &str, id: &str) {
-    if scope.has(Change::AuthorityEnds)
-        && caller.is_everyday
+    if caller.is_everyday
         && let Some(grant) = find(scope, KEY, &hex::encode(caller.key))
     {
         save(scope, kind, id, &grant);
@@ -218,9 +215,7 @@ pub(crate) fn derive(scope: &mut Scope<'_>, caller: &Caller, kind: &str, id: &st
 
 /// Deletes the record of a right that has gone, or that no longer rests on anything.
 pub(crate) fn forget(scope: &mut Scope<'_>, kind: &str, id: &str) {
-    if scope.has(Change::AuthorityEnds) {
-        scope.delete_if_present(key(kind, id));
-    }
+    scope.delete_if_present(key(kind, id));
 }
 
 /// Whether a right has lost its reason, and is waiting to be removed.
@@ -243,9 +238,6 @@ pub(crate) fn has_key_ended(state: &dyn StateRead, member: &Member, key: &[u8]) 
     match find(state, KEY, &hex::encode(key)) {
         Some(grant) => grant.renewed(state, KEY).is_none(),
         // Older versions did not record which of the staff had issued a key.
-        None => {
-            found.origin() == KeyOrigin::Staff
-                && Change::AuthorityEnds.is_in(tables::meta(state).rules)
-        }
+        None => found.origin() == KeyOrigin::Staff,
     }
 }

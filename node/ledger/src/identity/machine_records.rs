@@ -28,7 +28,7 @@ pub(crate) static ENABLED: Quota = Quota {
     binds_sole_operator: false,
 };
 
-/// Counts a machine for the operator who put it where it is, from protocol version 3 on. One action
+/// Counts a machine for the operator who put it where it is. One action
 /// can move this many out of the way of a new site.
 pub(crate) static REGISTERED: Quota = Quota {
     things: "registered machines",

@@ -11,7 +11,7 @@
 //! from the next block on, whose first operation is to realign: votes of nodes
 //! that are gone are dropped, and what is left is counted anew.
 //!
-//! From protocol version 2 on, a new node begins as a standby, and [`standbys`] says when it gets a vote.
+//! A new node begins as a standby, and [`standbys`] says when it gets a vote.
 //!
 //! A node is named by its seat, a number that is never given twice, so that
 //! no vote can change its owner.

@@ -18,7 +18,7 @@ use crate::core::keys::text;
 use crate::core::money::DAY_MS;
 use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::{ensure, exhausted, not_found};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::{responsibility, sites};
 
@@ -111,7 +111,7 @@ pub(crate) fn prepare(view: &View<'_>, caller: &Caller, offer: Offer) -> Result<
         ..offer
     };
     let operator_of = |one: &Offer| {
-        if view.has(Change::NoBlocking) && sites::find(view.state, &one.site_id).is_none() {
+        if sites::find(view.state, &one.site_id).is_none() {
             return one.offered_by.clone();
         }
         responsibility::for_site(view.state, &one.site_id)

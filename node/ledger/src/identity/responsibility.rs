@@ -17,7 +17,7 @@ use crate::core::feature::Feature;
 use crate::core::index::Index;
 use crate::core::keys::text;
 use crate::core::migration::Migration;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::identity::members;
 use crate::identity::sites::{self, people};
@@ -66,7 +66,7 @@ static EXISTING_SITES: Migration = Migration {
     },
 };
 
-/// Top-level sites by their operator, from protocol version 3 on.
+/// Top-level sites by their operator.
 pub(crate) static BY_OPERATOR: Index = Index {
     name: "sites-by-operator",
     table: SITES,
@@ -87,7 +87,7 @@ pub(crate) fn tops_of(state: &dyn StateRead, operator_id: &MemberId) -> Vec<Site
 
 /// Whether limits and consent apply. A sole operator is exempt, being able to decide anything.
 pub(crate) fn is_enforced(view: &View<'_>) -> bool {
-    view.has(Change::ResponsibleOperators) && members::has_several_operators(view.state)
+    members::has_several_operators(view.state)
 }
 
 fn stored(state: &dyn StateRead, table: &[u8], id: &str) -> Option<MemberId> {
@@ -140,16 +140,12 @@ pub(crate) fn is_own(view: &View<'_>, caller: &Caller, site_id: &SiteId, member:
 
 /// Makes an operator responsible for a site without a parent.
 pub(crate) fn assign_site(scope: &mut Scope<'_>, site_id: &SiteId, operator_id: &MemberId) {
-    if scope.has(Change::ResponsibleOperators) {
-        scope.put(text(SITES, site_id), &operator_id.to_string());
-    }
+    scope.put(text(SITES, site_id), &operator_id.to_string());
 }
 
 /// Makes an operator responsible for a member, until that member gets a home.
 pub(crate) fn assign_member(scope: &mut Scope<'_>, member_id: &MemberId, operator_id: &MemberId) {
-    if scope.has(Change::ResponsibleOperators) {
-        scope.put(text(MEMBERS, member_id), &operator_id.to_string());
-    }
+    scope.put(text(MEMBERS, member_id), &operator_id.to_string());
 }
 
 pub(crate) fn forget_site(scope: &mut Scope<'_>, site_id: &SiteId) {

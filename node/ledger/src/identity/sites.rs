@@ -25,7 +25,7 @@ use crate::core::feature::Feature;
 use crate::core::genesis::{Problems, Unique};
 use crate::core::index::{Derived, Index};
 use crate::core::refuse::not_found;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::{ids, tables};
 use crate::identity::machine_records;
 use crate::identity::responsibility::quota::Quota;
@@ -125,9 +125,6 @@ fn check(genesis: &Genesis, problems: &mut Problems) {
             let message = "In a genesis each machine names its site itself.";
             problems.add("site.machines", at("machine_ids"), message);
         }
-    }
-    if !Change::Sites.is_in(genesis.rules) && !genesis.sites.is_empty() {
-        problems.add("genesis.rules", "sites", "Sites need rules 1 or higher.");
     }
 }
 

@@ -22,7 +22,7 @@ use crate::core::index::{Derived, Index};
 use crate::core::keys::text;
 use crate::core::personal::PersonalTable;
 use crate::core::records::sources;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::{receipts, tables};
 use crate::identity::persons::{self, custodians, holders};
 use crate::identity::{club_records, members, sites};
@@ -162,11 +162,9 @@ fn destroy(scope: &mut Scope<'_>, key: &TextKey) {
 
 /// Makes the custodians look at all keys and texts again.
 pub(crate) fn custody_changed(scope: &mut Scope<'_>) {
-    if scope.has(Change::EncryptedTexts) {
-        let height = scope.height();
-        scope.put(CHANGED.to_vec(), &height);
-        persons::wake_custodians(scope);
-    }
+    let height = scope.height();
+    scope.put(CHANGED.to_vec(), &height);
+    persons::wake_custodians(scope);
 }
 
 /// Stores a row whose texts have changed, and emits its record.

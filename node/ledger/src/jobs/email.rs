@@ -22,13 +22,13 @@ use crate::core::feature::Feature;
 use crate::core::migration::Migration;
 use crate::core::money::DAY_MS;
 use crate::core::refuse::not_found;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::persons;
 
 /// How long to keep trying to send an email.
 const TRIED_MS_MAX: u64 = 5 * DAY_MS;
-/// From protocol version 2 on, news gets longer, because a daily limit can spread it over many days.
+/// News gets longer, because a daily limit can spread it over many days.
 const NEWS_TRIED_MS_MAX: u64 = 20 * DAY_MS;
 /// How long a finished email is remembered, because it may still bounce.
 const KEPT_MS: u64 = 30 * DAY_MS;
@@ -79,20 +79,16 @@ static OLD_NEWS: Migration = Migration {
 
 /// An email's id is in its Message-ID, and mail programs hide a second email with the same one.
 fn skip_ids(scope: &mut Scope<'_>) {
-    if scope.has(Change::CatchingUp) {
-        let last: u64 = tables::read(scope, keys::NUMBER).unwrap_or(0);
-        scope.put(keys::NUMBER.to_vec(), &(last + 1_000_000));
-    }
+    let last: u64 = tables::read(scope, keys::NUMBER).unwrap_or(0);
+    scope.put(keys::NUMBER.to_vec(), &(last + 1_000_000));
 }
 
 fn keep_news(scope: &mut Scope<'_>, id: &str) {
-    if scope.has(Change::Retention) {
-        NEWS_ENDS.set(
-            scope,
-            id,
-            Some((scope.time_ms() + KEPT_MS).next_multiple_of(DAY_MS)),
-        );
-    }
+    NEWS_ENDS.set(
+        scope,
+        id,
+        Some((scope.time_ms() + KEPT_MS).next_multiple_of(DAY_MS)),
+    );
 }
 
 /// Whether over a day has passed since the previous block, whose time the state still has.
@@ -152,7 +148,7 @@ fn start(scope: &mut Scope<'_>, mut email: MemberMail) {
     email.set_state(MailState::Waiting);
     email.due_ms = turn::after_quiet(scope, &email, scope.time_ms());
     save(scope, &email);
-    let is_patient = email.kind() == MailKind::News && scope.has(Change::EmailResend);
+    let is_patient = email.kind() == MailKind::News;
     ends_after(
         scope,
         email.id,
@@ -177,7 +173,7 @@ pub(crate) fn waits(state: &dyn StateRead, id: u64) -> bool {
 /// Cancels an unsent email. A failed one is removed too, so that it cannot be resent.
 pub(crate) fn withdraw(scope: &mut Scope<'_>, id: u64) {
     let has_failed = || find(scope, id).is_ok_and(|email| email.state() == MailState::Failed);
-    if waits(scope, id) || (scope.has(Change::EmailResend) && has_failed()) {
+    if waits(scope, id) || has_failed() {
         remove(scope, id);
         ENDS.set(scope, &id.to_string(), None);
     }

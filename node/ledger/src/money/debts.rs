@@ -18,9 +18,10 @@ use crate::StateRead;
 use crate::core::feature::Feature;
 use crate::core::keys::text;
 use crate::core::money::{self, SATS_MAX};
+use crate::core::receipts::OLD_TRACES;
 use crate::core::refuse::{ensure, exhausted, invalid, unavailable};
-use crate::core::scope::{Change, Scope, View};
-use crate::core::{ids, migration, tables};
+use crate::core::scope::{Scope, View};
+use crate::core::{ids, tables};
 use crate::identity::{members, responsibility};
 use crate::money::books;
 
@@ -76,9 +77,14 @@ pub(crate) fn name(operator_id: &MemberId) -> &str {
     }
 }
 
-/// Whether the upgrade that introduced debts is still working them out. Later upgrades do not count.
+/// Whether migrations are still working out the debts. They count as unknown up to that of old traces.
 pub(crate) fn are_being_counted(view: &View<'_>) -> bool {
-    migration::are_running_up_to(view.state, Change::OperatorDebts.version())
+    OLD_TRACES.is_pending(view.state)
+}
+
+/// Whether the debts are known. They are not in an old state that waits for its switch block.
+pub(crate) fn are_counted(state: &dyn StateRead) -> bool {
+    OLD_TRACES.is_done(state)
 }
 
 /// Whether limits apply, but the debts are not known yet.
@@ -141,7 +147,7 @@ pub(crate) fn set_limit(scope: &mut Scope<'_>, operator_id: &MemberId, sats: Sat
 /// Makes an operator's limit at least this high.
 pub(crate) fn raise_limit(scope: &mut Scope<'_>, operator_id: &MemberId, sats: Sats) {
     let view = scope.view();
-    if view.has(Change::OperatorDebts) && of(&view, operator_id).limit_sats < Some(sats) {
+    if of(&view, operator_id).limit_sats < Some(sats) {
         set_limit(scope, operator_id, sats);
     }
 }

@@ -21,7 +21,7 @@ use crate::core::feature::Feature;
 use crate::core::index::Derived;
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, precond};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::identity::responsibility;
 use crate::money::payments::booking::reference;
@@ -89,13 +89,12 @@ fn trace(state: &dyn StateRead, reference: &str) -> Option<Trace> {
 
 /// Whether the ledger knows where this payment's sats are.
 pub(crate) fn is_traced(view: &View<'_>, payment: &Payment) -> bool {
-    view.has(Change::Reversals)
-        && trace(view.state, &reference(payment)).is_some_and(|it| !it.is_final)
+    trace(view.state, &reference(payment)).is_some_and(|it| !it.is_final)
 }
 
 /// Has a payment's sats marked, unless it is final. Call it just before the entry that credits them.
 pub(crate) fn begin(scope: &mut Scope<'_>, payment: &Payment) {
-    if scope.has(Change::Reversals) && payment.state() != PaymentState::Final {
+    if payment.state() != PaymentState::Final {
         let mark = Mark {
             payment: reference(payment),
             sats: payment.amount_sats.0,
@@ -142,10 +141,7 @@ fn continue_later(scope: &mut Scope<'_>, queue: &Queue, id: &str) {
 
 /// How much of an account is not final.
 pub(crate) fn sats(view: &View<'_>, account: &str) -> Sats {
-    match view.has(Change::FinalMoney) {
-        true => marks::total(view.state, account),
-        false => Sats::ZERO,
-    }
+    marks::total(view.state, account)
 }
 
 /// How much of one payment is in an account that it was paid into.
@@ -178,8 +174,7 @@ pub(crate) fn not_final(view: &View<'_>, sats: Sats) -> Refusal {
 
 /// Whether the account of a sale or of dues holds so many provisional payments that more must wait.
 pub(crate) fn is_crowded(view: &View<'_>, account: &str) -> bool {
-    view.has(Change::Reversals)
-        && marks::in_account(view.state, account, SHARED_PAYMENTS_MAX).len() == SHARED_PAYMENTS_MAX
+    marks::in_account(view.state, account, SHARED_PAYMENTS_MAX).len() == SHARED_PAYMENTS_MAX
 }
 
 /// Refuses to pay for a sale or for dues with more provisional payments than can be followed.
@@ -211,16 +206,13 @@ pub(crate) fn untraced_sats(view: &View<'_>) -> Sats {
 
 /// How much of the federation's own money in the wallet is not final.
 pub(crate) fn income_sats(view: &View<'_>) -> Sats {
-    if !view.has(Change::FinalMoney) {
-        return Sats::ZERO;
-    }
     let all: Sats = confirming(view.state).map(|it| it.amount_sats).sum();
     (all.signed() - SignedSats(marks::IN_BALANCES.sum(view.state))).positive_part()
 }
 
 /// Notes that a payout is being proposed.
 pub(crate) fn note_proposal(scope: &mut Scope<'_>) {
-    if scope.has(Change::FinalMoney) && scope.get(SURE_SINCE).is_none() {
+    if scope.get(SURE_SINCE).is_none() {
         scope.put(SURE_SINCE.to_vec(), &scope.time_ms());
     }
 }

@@ -20,12 +20,12 @@ use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
 use crate::core::personal::{PersonalTable, TextUse, VisitText};
 use crate::core::records::{RecordEvent, Source};
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::{club_records, machine_records, sites};
 use crate::vending::catalogue;
 use crate::vending::programs::due;
-use crate::vending::programs::rule::{self, Rule};
+use crate::vending::programs::rule::Rule;
 
 const LISTS: &[u8] = b"price-list/";
 const TURNS: &[u8] = b"price-list-turn/";
@@ -132,16 +132,6 @@ pub(crate) fn posted(
     for_everybody(&holding(state, site_id, time_ms), product_id)
 }
 
-/// Queues an update of a machine's slot prices for the end of the first block with budget left.
-/// Before protocol version 2, the update was immediate unless a pricing script applied.
-fn post_at(scope: &mut Scope<'_>, machine: &Machine) {
-    if scope.has(Change::DeferredWork) || rule::sets_prices(scope, machine) {
-        due::mark(scope, &machine.id);
-    } else {
-        post_by(scope, machine, None);
-    }
-}
-
 /// Sets each slot's price from the lists and any pricing script. Returns the number of slots.
 pub(crate) fn post_by(scope: &mut Scope<'_>, machine: &Machine, rule: Option<&Rule>) -> usize {
     let (lists, slots) = (
@@ -165,7 +155,7 @@ pub(crate) fn post_by(scope: &mut Scope<'_>, machine: &Machine, rule: Option<&Ru
 /// Updates the prices at and below a site, and schedules a repeat for when a list starts or ends.
 pub(crate) fn post(scope: &mut Scope<'_>, site_id: &SiteId) {
     for machine in sites::machines_below(scope, site_id) {
-        post_at(scope, &machine);
+        due::mark(scope, &machine.id);
     }
     let (zone, lists) = (club_records::zone(scope, site_id), of(scope, site_id));
     let turns = lists.iter().flat_map(|one| {
@@ -198,7 +188,7 @@ fn follow_machines(scope: &mut Scope<'_>) {
         if let Some(now) =
             tables::read(scope, &key).filter(|now: &Machine| before.as_ref() != Some(&now.site))
         {
-            post_at(scope, &now);
+            due::mark(scope, &now.id);
         }
     }
 }

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use dctrl_proto::action::{ACTIONS, body};
-use dctrl_proto::protocol_version::{NEWEST, approval};
+use dctrl_proto::action::ACTIONS;
+use dctrl_proto::protocol_version::{NEWEST, OLDEST};
 use dctrl_proto::v1::decision::Kind;
-use dctrl_proto::v1::{ActionBody, NodeUpgrade, ProgramDeploy, Refusal, SignedAction, TimeTick};
+use dctrl_proto::v1::{ActionBody, ProgramDeploy, Refusal, SignedAction, TimeTick};
 use prost::Message;
 
 use crate::common::{ALICE, Federation, NODES, OPERATOR};
@@ -59,7 +59,7 @@ fn an_unknown_name_is_quoted_and_answered_with_an_action_of_the_same_version() {
         .filter_map(char::from_u32)
         .collect();
     names.extend(spread.chunks(8).map(String::from_iter));
-    for version in 0..=NEWEST {
+    for version in OLDEST..=NEWEST {
         let mut federation = Federation::with(|genesis| genesis.rules = version);
         let later = ACTIONS.iter().filter(|it| it.since_rules > version);
         let later: Vec<String> = later.map(|it| it.name.to_owned()).collect();
@@ -94,8 +94,7 @@ fn undecodable() -> Vec<Vec<u8>> {
 }
 
 #[test]
-fn an_undecodable_payload_is_refused_before_and_after_an_upgrade() {
-    let mut federation = Federation::with(|genesis| genesis.rules = 0);
+fn an_undecodable_payload_is_refused_in_each_version() {
     let mut payloads = undecodable();
     // Field 1 as a number, as bad UTF-8 at two depths, and with a part that is longer than it.
     let wrong: [&[u8]; 4] = [
@@ -105,8 +104,8 @@ fn an_undecodable_payload_is_refused_before_and_after_an_upgrade() {
         b"\x0a\x02\x0a\x02ab",
     ];
     payloads.extend(wrong.map(<[u8]>::to_vec));
-    for version in 0..=1 {
-        assert_eq!(dctrl_ledger::query::meta(&federation.state).rules, version);
+    for version in OLDEST..=NEWEST {
+        let mut federation = Federation::with(|genesis| genesis.rules = version);
         let mut actions = Vec::new();
         for name in ["member.set", "product.set", "machine.set"] {
             for payload in &payloads {
@@ -118,15 +117,6 @@ fn an_undecodable_payload_is_refused_before_and_after_an_upgrade() {
         for refusal in refusals(&mut federation, &actions) {
             assert_eq!(refusal.rule, "action.payload");
         }
-        let upgrade = NodeUpgrade { rules: 1 };
-        let body = body(
-            &federation.cluster,
-            approval(1),
-            federation.now_ms + 60_000,
-            &upgrade,
-        );
-        let approvals = NODES.map(|node| federation.sign(node, body.encode_to_vec()));
-        federation.block(&approvals);
     }
 }
 
@@ -235,23 +225,4 @@ fn each_way_in_which_a_pricing_script_fails_is_named() {
         let fault = crate::programs::emitted(&federation).fault;
         assert!(fault.contains(why), "{fault}");
     }
-}
-
-#[test]
-fn protocol_version_1_carries_out_a_block_of_any_size() {
-    let mut federation = Federation::with(|genesis| genesis.rules = 1);
-    // An unknown field makes a payload long, and decoders skip it.
-    let padding = [&b"\xfa\x07\xe0\xd4\x03"[..], &[0; 60_000]].concat();
-    let mut actions = Vec::new();
-    for number in 0..3000 {
-        let padding = if number < 150 { &padding[..] } else { &[] };
-        actions.push(altered(&mut federation, NODES[0], |it| {
-            it.payload = padding.to_vec()
-        }));
-    }
-    let receipts = federation.block(&actions);
-    assert_eq!(
-        receipts.iter().filter(|it| it.refusal.is_none()).count(),
-        3000
-    );
 }

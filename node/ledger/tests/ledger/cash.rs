@@ -197,20 +197,6 @@ fn pay_in_each_order(step: usize) {
 }
 
 #[test]
-fn protocol_version_0_knows_neither_cash_nor_alarms() {
-    let mut all = Federation::with(|genesis| genesis.rules = 0);
-    report(
-        &mut all,
-        json!({"words": "warm", "cash": {"currency": "no such", "taken": 5}}),
-    );
-    assert!(
-        all.emitted
-            .iter()
-            .all(|body| !body.topic.starts_with("condition"))
-    );
-}
-
-#[test]
 fn an_alarm_is_mailed_once_an_hour_at_most_and_a_reset_forgets_it() {
     let mut all = club();
     grant(&mut all, OPERATOR, "hall", "bob", &["operator"]);

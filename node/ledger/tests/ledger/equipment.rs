@@ -349,13 +349,11 @@ mod storage_boxes {
     }
 
     #[test]
-    fn boxes_come_with_version_3_and_keep_their_site_from_being_removed() {
-        let mut all = two_sites_with(|genesis| genesis.rules = 2);
+    fn boxes_keep_their_site_from_being_removed() {
+        let mut all = two_sites_with(|_| {});
         let site = json!({"id": "attic", "name": "Attic", "parent": "hall"});
         all.does(OPERATOR, "site.set", json!({"site": site}));
         let attic = json!({"site_id": "attic"});
-        assert_eq!(all.says(OPERATOR, "storage_box.set", &attic), "action.name");
-        all.upgrade_to(3);
         let id = add(&mut all, "attic", "A1");
         assert_eq!(all.says(OPERATOR, "site.remove", &attic), "site.empty");
         all.does(OPERATOR, "storage_box.remove", id);

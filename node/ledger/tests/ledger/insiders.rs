@@ -178,7 +178,7 @@ impl Federation {
     }
 
     fn debt_of(&self, operator_id: &str) -> OperatorDebt {
-        let debts = query::cover(&self.state).unwrap().debts;
+        let debts = query::cover(&self.state).debts;
         debts
             .into_iter()
             .find(|debt| debt.operator_id == operator_id)

@@ -2,7 +2,6 @@
 
 use dctrl_ledger::audience::{self, Reader};
 use dctrl_ledger::{Cache, query};
-use dctrl_proto::protocol_version::NEWEST;
 use dctrl_proto::v1::{KeyLimits, Machine, MachineHeartbeat};
 use serde_json::json;
 
@@ -22,8 +21,8 @@ fn beat() -> MachineHeartbeat {
 }
 
 /// A federation whose machine has just asked for a lease, and its `heartbeat_ms_max`.
-fn leased(rules: u32) -> (Federation, u64) {
-    let mut all = Federation::with(|genesis| genesis.rules = rules);
+fn leased() -> (Federation, u64) {
+    let mut all = Federation::new();
     all.submit(MACHINE, &beat()).unwrap();
     let silent_ms_max = query::genesis(&all.state).policy.unwrap().heartbeat_ms_max;
     (all, silent_ms_max.into())
@@ -48,7 +47,7 @@ fn is_noted(all: &Federation, cache: &Cache, beat: &MachineHeartbeat) -> bool {
 
 #[test]
 fn one_dishonest_node_cannot_end_a_lease_and_two_leave_half_of_the_usual_time() {
-    let (mut all, most) = leased(NEWEST);
+    let (mut all, most) = leased();
     all.wait(5 * most);
     doubt(&mut all, ALPHA);
     doubt(&mut all, ALPHA);
@@ -70,7 +69,7 @@ fn one_dishonest_node_cannot_end_a_lease_and_two_leave_half_of_the_usual_time() 
 
 #[test]
 fn a_lease_runs_out_and_no_doubt_revives_it() {
-    let (mut all, most) = leased(NEWEST);
+    let (mut all, most) = leased();
     all.wait(30 * most + 1);
     for node in [ALPHA, BRAVO] {
         doubt(&mut all, node);
@@ -79,9 +78,8 @@ fn a_lease_runs_out_and_no_doubt_revives_it() {
 }
 
 #[test]
-fn there_is_no_lease_under_version_1_for_long_pauses_or_after_a_reset() {
-    assert_eq!(machine(&leased(1).0).lease_ms, 0);
-    let (mut all, most) = leased(NEWEST);
+fn there_is_no_lease_for_long_pauses_or_after_a_reset() {
+    let (mut all, most) = leased();
     let pause_ms = u32::try_from(most / 2).unwrap();
     all.submit(MACHINE, &MachineHeartbeat { pause_ms, ..beat() })
         .unwrap();
@@ -93,7 +91,7 @@ fn there_is_no_lease_under_version_1_for_long_pauses_or_after_a_reset() {
 
 #[test]
 fn a_node_doubts_once_when_signs_of_life_have_stayed_away_for_half_of_the_time() {
-    let ((mut all, most), cache) = (leased(NEWEST), Cache::default());
+    let ((mut all, most), cache) = (leased(), Cache::default());
     let doubts = |all: &Federation, later_ms| {
         let (doubt, wait) = query::doubts(
             &Cached::new(&all.state, &cache),
@@ -115,7 +113,7 @@ fn a_node_doubts_once_when_signs_of_life_have_stayed_away_for_half_of_the_time()
 
 #[test]
 fn a_heartbeat_is_ordered_if_it_would_change_anything_or_comes_from_another_key() {
-    let ((mut all, most), cache) = (leased(NEWEST), Cache::default());
+    let ((mut all, most), cache) = (leased(), Cache::default());
     let changes: [fn(&mut MachineHeartbeat); 5] = [
         |it| it.ready = false,
         |it| it.detail = "warm".to_owned(),
@@ -147,7 +145,7 @@ fn a_heartbeat_is_ordered_if_it_would_change_anything_or_comes_from_another_key(
 
 #[test]
 fn between_blocks_a_node_judges_actions_and_readers_by_its_own_clock() {
-    let (mut all, most) = leased(NEWEST);
+    let (mut all, most) = leased();
     let key = Key::new(77).public();
     let limits = KeyLimits {
         expires_at_ms: all.now_ms + most,

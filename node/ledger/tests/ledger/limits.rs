@@ -1,4 +1,4 @@
-//! What an action, a signer and a block may cost, from protocol version 2 on.
+//! What an action, a signer and a block may cost.
 
 mod backlogs;
 mod records;
@@ -12,7 +12,6 @@ use ring::digest::{SHA256, digest};
 use ring::signature::{Ed25519KeyPair, KeyPair};
 use serde_json::{Value, json};
 
-pub(crate) use self::records::upgrade;
 use crate::common::{Federation, Key};
 
 /// Who signs: one of the usual keys, or one that follows from a name.
@@ -93,6 +92,7 @@ impl Federation {
         };
         self.tape.block(&block);
         let applied = apply(&self.state, &block);
+        crate::costs::assert_declared(&applied.underdeclared);
         self.state.apply(&applied.changes);
         applied
     }

@@ -99,10 +99,10 @@ fn only_nodes_approve_and_only_nodes_and_operators_propose() {
 
 #[test]
 fn all_changes_of_one_block_make_one_next_roster() {
-    let mut federation = Federation::without_standbys(4);
+    let mut federation = Federation::new();
     let gone = federation.roster().nodes[0].node.clone().unwrap();
     let mut digests = Vec::new();
-    for kind in [add(ECHO), remove(BRAVO), replace(CHARLIE, FOXTROT)] {
+    for kind in [add(ECHO), replace(CHARLIE, FOXTROT)] {
         let digest = federation.force(ALPHA, kind).unwrap();
         federation.approve(DELTA, &digest).unwrap();
         digests.push(digest);
@@ -120,10 +120,11 @@ fn all_changes_of_one_block_make_one_next_roster() {
     let receipts = federation.block(&block);
     assert!(receipts.iter().all(|receipt| receipt.refusal.is_none()));
     let next = federation.next_roster().unwrap();
-    assert_eq!((next.number, next.changes.len()), (1, 4));
-    assert_eq!(names(&next), ["late-51", "node-3", "late-50"]);
+    assert_eq!((next.number, next.changes.len()), (1, 3));
+    assert_eq!(names(&next), ["node-1", "late-51", "node-3"]);
+    assert_eq!(federation.standbys(), ["late-50"]);
     let seats: Vec<u32> = next.nodes.iter().map(|node| node.seat).collect();
-    assert_eq!(seats, [5, 3, 4]);
+    assert_eq!(seats, [1, 5, 3]);
     for node in &next.nodes {
         let key = &node.node.as_ref().unwrap().key;
         assert_eq!(query::seat_of(&federation.state, key), Some(node.seat));
@@ -146,16 +147,16 @@ fn a_node_that_is_to_go_has_no_veto_and_its_approval_counts() {
 
 #[test]
 fn a_change_waits_until_a_quorum_of_those_who_stay_has_been_heard_of() {
-    let mut federation = Federation::without_standbys(4);
-    federation.decide(add(ECHO), &[ALPHA, BRAVO, CHARLIE]);
-    assert_eq!(federation.next_roster(), None, "four of five must work");
+    let mut federation = Federation::new();
+    federation.decide(replace(CHARLIE, ECHO), &[ALPHA, BRAVO, CHARLIE]);
+    assert_eq!(federation.next_roster(), None, "three of four must work");
     let waits = query::proposals(&federation.state)[0].waits_for.clone();
-    assert!(waits.contains("only 3 have been heard of"), "{waits}");
+    assert!(waits.contains("only 2 have been heard of"), "{waits}");
     federation.submit(DELTA, &TimeTick {}).unwrap();
-    assert_eq!(federation.next_roster().unwrap().nodes.len(), 5);
+    assert!(federation.next_roster().is_some());
 
-    let mut silent = Federation::without_standbys(4);
-    let digest = silent.force(OPERATOR, add(ECHO)).unwrap();
+    let mut silent = Federation::new();
+    let digest = silent.force(OPERATOR, replace(CHARLIE, ECHO)).unwrap();
     for seed in [ALPHA, BRAVO, CHARLIE] {
         silent.approve(seed, &digest).unwrap();
     }
@@ -169,33 +170,6 @@ fn a_node_that_was_heard_of_long_ago_may_be_down() {
     federation.wait(WAIT_MS + 1);
     federation.decide(replace(CHARLIE, ECHO), &[ALPHA, BRAVO, CHARLIE]);
     assert_eq!(federation.next_roster(), None);
-}
-
-#[test]
-fn one_two_and_three_nodes_grow_and_shrink_under_protocol_version_1() {
-    let mut federation = Federation::without_standbys(1);
-    assert_eq!(rule(federation.propose(ALPHA, remove(ALPHA))), "node.last");
-    assert_eq!(rule(federation.leave(ALPHA, "node-0")), "node.last");
-    assert_eq!(rule(federation.propose(ALPHA, add(ECHO))), "node.quorum");
-    federation.force(ALPHA, add(ECHO)).unwrap();
-    assert_eq!(federation.names(), ["node-0", "late-50"]);
-    let digest = federation.force(ALPHA, add(FOXTROT)).unwrap();
-    assert_eq!(federation.next_roster(), None, "two of two approve");
-    federation.approve(ECHO, &digest).unwrap();
-    assert_eq!(federation.roster().nodes.len(), 3);
-    federation.submit(FOXTROT, &TimeTick {}).unwrap();
-    let digest = federation.propose(ALPHA, add(GOLF)).unwrap();
-    federation.approve(FOXTROT, &digest).unwrap();
-    assert_eq!(federation.next_roster(), None, "three of three approve");
-    federation.approve(ECHO, &digest).unwrap();
-    assert_eq!(federation.roster().nodes.len(), 4, "three of four work");
-    federation.submit(GOLF, &TimeTick {}).unwrap();
-    for (seed, name) in [(ECHO, "late-50"), (FOXTROT, "late-51"), (GOLF, "late-52")] {
-        federation.leave(seed, name).unwrap();
-        assert!(federation.next_roster().is_some());
-    }
-    assert_eq!(federation.names(), ["node-0"]);
-    assert_eq!(federation.roster().number, 6);
 }
 
 #[test]
@@ -360,20 +334,6 @@ fn what_is_no_change_is_refused() {
         door_endpoint: node.door_endpoint,
     });
     assert_eq!(rule(federation.propose(ALPHA, same)), "node.change");
-}
-
-#[test]
-fn on_version_2_a_key_that_is_taken_while_the_proposal_waits_makes_it_void() {
-    let mut federation = Federation::with(|genesis| genesis.rules = 2);
-    let digest = federation.decide(replace(DELTA, ECHO), &[ALPHA, BRAVO, DELTA]);
-    assert_eq!(federation.next_roster(), None);
-    let mut bob = query::member(&federation.state, &"alice".into()).unwrap();
-    bob.id = "bob".into();
-    bob.key = Key::new(ECHO).public();
-    federation.set_member(bob);
-    assert_eq!(fates(&federation).last(), Some(&ProposalState::Void));
-    assert_eq!(rule(federation.approve(CHARLIE, &digest)), "node.proposal");
-    assert_eq!(federation.roster().number, 0);
 }
 
 #[test]

@@ -344,24 +344,18 @@ fn the_last_custodian_goes_only_after_a_handover_or_by_force() {
 
 #[test]
 fn the_upgrade_lets_old_door_entries_and_receipts_expire() {
-    let mut all = Federation::with(|genesis| {
-        genesis.rules = 1;
-        genesis.sites = vec![crate::sites::owner("hall", "olga")];
-    });
-    all.does(OPERATOR, "member.set", crate::sites::bob("Active"));
-    all.add_door();
-    all.enter();
-    let message = all.written(BOB, "message.post", &post("hall", "Hello"));
-    all.block(std::slice::from_ref(&message));
-    all.wait(40 * DAY);
-    all.enter();
-    assert_eq!(all.door_entries(), 2);
-    all.upgrade_to(2);
+    let mut all = Federation::old("door entries");
+    let has_posted = |all: &Federation| {
+        let rows = dctrl_ledger::StateRead::scan(&all.state, b"receipt/", None, usize::MAX);
+        rows.iter()
+            .any(|(_, row)| row.windows(12).any(|it| it == b"message.post"))
+    };
+    assert_eq!((all.door_entries(), has_posted(&all)), (2, true));
+    all.switch_to(dctrl_proto::protocol_version::NEWEST, None);
     for _ in 0..20 {
         all.wait(HOUR);
     }
-    assert_eq!(all.door_entries(), 1);
-    assert_eq!(query::receipt(&all.state, &action_id(&message)), None);
+    assert_eq!((all.door_entries(), has_posted(&all)), (1, false));
     all.wait(30 * DAY);
     assert_eq!((all.door_entries(), all.last_use_is_known()), (0, false));
 }

@@ -3,7 +3,7 @@
 use dctrl_consensus::Digest;
 use dctrl_ledger::audience::Reader;
 use dctrl_ledger::{StateDigest, StateRead, query, replay};
-use dctrl_proto::v1::{FinalBlock, NodeUpgrade, Product, RowProof};
+use dctrl_proto::v1::{FinalBlock, Product, RowProof};
 use serde_json::json;
 
 use crate::common::certified::signed;
@@ -18,20 +18,19 @@ fn holds(all: &Federation, proof: &RowProof) -> bool {
     proof.state_digest() == Some(query::state_digest(&all.state))
 }
 
-fn with_products(count: usize, version: u32) -> Federation {
+fn with_products(count: usize) -> Federation {
     Federation::with(|genesis| {
         let mate = genesis.products[0].clone();
         genesis.products.extend((0..count).map(|number| Product {
             id: format!("p{number}"),
             ..mate.clone()
         }));
-        genesis.rules = version;
     })
 }
 
 #[test]
 fn each_row_is_proven_to_be_there_or_not_and_never_the_other_way() {
-    let all = with_products(60, 1);
+    let all = with_products(60);
     for number in 0..120 {
         let proof = prove(&all, &format!("product/p{number}"));
         assert!(
@@ -124,33 +123,12 @@ fn a_proof_is_shown_to_who_may_see_its_row() {
 }
 
 #[test]
-fn a_state_of_protocol_version_0_gets_its_tree_over_some_blocks() {
-    let mut all = with_products(2_100, 0);
-    let rule = |all: &Federation| {
-        query::prove(&all.state, &Reader::Officer, "product/p999")
-            .err()
-            .unwrap_or_default()
-            .rule
-    };
-    let approvals: Vec<_> = NODES[..3]
-        .iter()
-        .map(|seed| {
-            let body = dctrl_proto::action::body(
-                &all.cluster,
-                dctrl_proto::protocol_version::approval(1),
-                all.now_ms + 60_000,
-                &NodeUpgrade { rules: 1 },
-            );
-            all.sign(*seed, prost::Message::encode_to_vec(&body))
-        })
-        .collect();
-    all.block(&approvals);
-    all.wait(1);
-    assert_eq!(
-        (query::meta(&all.state).rules, &*rule(&all)),
-        (1, "proof.rules")
-    );
-    // A row that the tree has already changes while it grows.
+fn a_state_of_protocol_version_0_gets_its_tree_in_the_switch_block() {
+    let mut all = Federation::old("2100 products");
+    let refusal = query::prove(&all.state, &Reader::Officer, "product/p999").unwrap_err();
+    assert_eq!(refusal.rule, "proof.rules");
+    all.switch_to(dctrl_proto::protocol_version::NEWEST, None);
+    assert!(holds(&all, &prove(&all, "product/p999")));
     all.makes(
         OPERATOR,
         "tab.cash",

@@ -5,6 +5,7 @@
 use std::collections::BTreeSet;
 
 use dctrl_ledger::{query, recovery};
+use dctrl_proto::protocol_version::{NEWEST, OLDEST};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Member, Outcome, Recovery, RecoveryCause, Sats, Vend};
 use serde_json::json;
@@ -73,7 +74,7 @@ fn pay_alone(all: &mut Federation, seed: u8, address_index: u32) {
 
 #[test]
 fn no_address_and_no_order_number_is_used_again() {
-    for rules in [1, 2] {
+    for rules in OLDEST..=NEWEST {
         let backup = || {
             let mut all = Federation::with(|genesis| genesis.rules = rules);
             cash(&mut all, "alice", 10_000).unwrap();

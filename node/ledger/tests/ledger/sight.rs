@@ -38,10 +38,3 @@ fn only_the_sight_of_the_present_voters_counts() {
     all.decide(replace(DELTA, ECHO), &[ALPHA, BRAVO, CHARLIE]);
     assert_ne!(all.quote().address, "");
 }
-
-#[test]
-fn protocol_version_1_knows_no_sight() {
-    let mut all = Federation::without_standbys(1);
-    assert_eq!(rule(all.submit(ALPHA, &BLIND)), "action.name");
-    assert_ne!(all.quote().address, "");
-}

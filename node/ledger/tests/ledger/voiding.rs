@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use dctrl_ledger::void::{Finding, note, search};
 use dctrl_ledger::{BlockInput, OneByOne, StateRead, apply, query};
 use dctrl_proto::action::{action_id, signing_bytes};
+use dctrl_proto::protocol_version::{NEWEST, OLDEST};
 use dctrl_proto::v1::{ActionBody, SignedAction, VendState};
 use prost::Message;
 use serde_json::json;
@@ -65,7 +66,7 @@ pub(crate) fn survive(
 
 #[test]
 fn only_the_action_that_panics_is_voided_and_it_stays_refused() {
-    for version in 0..=2 {
+    for version in OLDEST..=NEWEST {
         let mut all = Federation::with(|genesis| genesis.rules = version);
         let block = ["ann", "boom", "cleo"]
             .map(|id| all.signed(By::Seed(OPERATOR), "member.set", &member(id)));
@@ -92,7 +93,7 @@ fn only_the_action_that_panics_is_voided_and_it_stays_refused() {
 
 #[test]
 fn deadlines_that_panic_are_suspended_and_the_others_fire() {
-    for version in 1..=2 {
+    for version in OLDEST..=NEWEST {
         let mut all = Federation::with(|genesis| genesis.rules = version);
         let vends = [(); 3].map(|()| all.quote());
         all.now_ms += 700_000;

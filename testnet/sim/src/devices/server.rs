@@ -2,7 +2,7 @@
 
 use anyhow::{Context, Result, anyhow};
 use dctrl_ledger::audience::Reader;
-use dctrl_ledger::{BlockInput, MemoryState, apply_with, query};
+use dctrl_ledger::{BlockInput, MemoryState, query};
 use dctrl_proto::action::{Description, Payload, action_id, encoded_body};
 use dctrl_proto::genesis::cluster_id;
 use dctrl_proto::v1::{
@@ -11,6 +11,7 @@ use dctrl_proto::v1::{
 };
 use prost::Message;
 
+use crate::costs::apply_with;
 use crate::payouts::founding::{Party, START_MS, Trusted, bare, key, member};
 
 const MEMBERS: [(&str, Party); 2] = [("ann", Party::Operator), ("ben", Party::Copayer(0))];

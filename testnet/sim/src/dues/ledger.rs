@@ -1,10 +1,11 @@
 //! A federation with one club, as nothing but its ledger.
 
 use super::{GRACE_DAYS, HOUR_MS, LOCK_DAYS, NOTICE_DAYS, SITE};
+use crate::costs::apply_with;
 use crate::payouts::founding::{Party, START_MS, Trusted, bare, key, member, node, policy};
 use anyhow::{Result, bail};
 use dctrl_ledger::query;
-use dctrl_ledger::{BlockInput, MemoryState, apply_with};
+use dctrl_ledger::{BlockInput, MemoryState};
 use dctrl_proto::action::{Payload, body};
 use dctrl_proto::genesis::cluster_id;
 use dctrl_proto::v1::{

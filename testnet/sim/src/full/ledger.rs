@@ -137,7 +137,7 @@ impl Executor {
         {
             return (Rc::clone(known), true);
         }
-        let mut applied = apply(block, state, &*self.verifier);
+        let mut applied = crate::costs::checked(apply(block, state, &*self.verifier));
         if let Some(planted) = self.planted {
             planted::spoil(planted, &mut applied);
         }

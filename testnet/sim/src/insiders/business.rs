@@ -6,7 +6,6 @@ use bitcoin::hashes::{Hash, sha256};
 use bitcoin::hex::DisplayHex;
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::action::{Role, find};
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::sso::address_digest;
 use dctrl_proto::v1::{MemberMail, Program, SiteEntry, Tool, Training, Webhook};
 use prost::Message;
@@ -42,8 +41,7 @@ impl World {
                 .insert(cast::key(name), cast::party(name));
         }
         let (version, mut last) = (query::meta(&self.federation.state).rules, String::new());
-        let workshop = Change::Workshop.is_in(version).then_some(WORKSHOP);
-        let lines = [BUSINESS].into_iter().chain(workshop).flat_map(str::lines);
+        let lines = BUSINESS.lines().chain(WORKSHOP.lines());
         for line in lines.filter(|line| !line.is_empty() && !line.starts_with('#')) {
             let (by, rest) = line
                 .trim_start_matches("? ")

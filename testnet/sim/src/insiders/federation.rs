@@ -4,7 +4,7 @@ use std::fmt;
 use std::sync::LazyLock;
 
 use anyhow::{Result, anyhow};
-use dctrl_ledger::{Applied, BlockInput, MemoryState, StateRead, admit_all, apply_with, query};
+use dctrl_ledger::{Applied, BlockInput, MemoryState, StateRead, admit_all, query};
 use dctrl_proto::action::{self, Description, Payload, encoded_body};
 use dctrl_proto::genesis::cluster_id;
 use dctrl_proto::protocol_version::approval;
@@ -13,6 +13,7 @@ use prost::Message;
 use prost_reflect::{DescriptorPool, DynamicMessage, MessageDescriptor};
 
 use super::payments::Bitcoin;
+use crate::costs::apply_with;
 use crate::payouts::founding::{START_MS, Trusted};
 
 const ACTION_LIFE_MS: u64 = 60_000;

@@ -36,6 +36,7 @@ use serde_json::json;
 use crate::Prng;
 use crate::runner::{Runner, text_of};
 pub use impostors::{LIMITS, Loss};
+pub use trust::Planted;
 use world::World;
 
 /// Runs between two times at which results are handed over.
@@ -59,6 +60,8 @@ pub struct Report {
     pub story: Vec<String>,
     /// What impostors took after signing in as another member. Only some runs have impostors.
     pub impersonation: Loss,
+    /// Whether the federation has taken up the next protocol version.
+    pub has_upgraded: bool,
     blocks: u64,
     site_entries: usize,
     /// The names of the actions that the hostile side got through.
@@ -132,6 +135,14 @@ impl Insiders {
         setup::found(protocol_version).map(Self)
     }
 
+    /// Gives the hostile side a power that the checks do not know of, to test that they notice.
+    ///
+    /// # Errors
+    /// The ledger refuses that.
+    pub fn plant(mut self, planted: Planted) -> Result<Self> {
+        self.0.plant(planted).map(|()| self)
+    }
+
     /// Plays one seed. A panic is a violation like any other.
     #[must_use]
     pub fn play(&self, seed: u64) -> Report {
@@ -153,7 +164,7 @@ impl Insiders {
     /// Plays only a day on which impostors sign in as another member.
     ///
     /// # Errors
-    /// The protocol version has no such way of signing in.
+    /// The ledger refuses a step of that day.
     pub fn impersonate(&self, seed: u64) -> Result<Report> {
         let mut world = self.0.clone();
         world.generator.prng = Prng::new(seed);

@@ -5,7 +5,6 @@ use bitcoin::bech32::Hrp;
 use bitcoin::hex::DisplayHex;
 use dctrl_ledger::query;
 use dctrl_proto::action::Role;
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     Copayer, DepthRule, Genesis, MoneyPolicy, PayoutRules, PayoutTier, Policy, Sats, SiteOwner,
@@ -137,19 +136,13 @@ pub(super) fn found(protocol_version: u32) -> Result<World> {
             json!({"machine_id": machine, "slot": "A1", "member_id": buyer, "from_tab": true});
         world.must(buyer, "vend.quote", &quote)?;
     }
-    if Change::ClubAccounts.is_in(protocol_version) {
-        world.open_accounts("olga", "north", "alice", 2_000)?;
-        world.open_accounts("mallory", "south", "pupa", 100_000_000)?;
-        world.open_fridge()?;
-        world.is_whole = true;
-        let rate = json!({"currency": "EUR", "minor_per_bitcoin": 6_000_000, "sources": 3});
-        world.as_honest_nodes(&[Act::new(Vec::new(), "price.observe", &rate.to_string())]);
-        world.do_business()?;
-    } else {
-        let deputy = r#"{"site_id": "annex", "member_id": "cashier", "roles": ["operator"]}"#;
-        let model = Act::new(cast::key("mallory"), "site.grant", deputy);
-        world.generator.hostile.models.push(model.into());
-    }
+    world.open_accounts("olga", "north", "alice", 2_000)?;
+    world.open_accounts("mallory", "south", "pupa", 100_000_000)?;
+    world.open_fridge()?;
+    world.gives_homes = true;
+    let rate = json!({"currency": "EUR", "minor_per_bitcoin": 6_000_000, "sources": 3});
+    world.as_honest_nodes(&[Act::new(Vec::new(), "price.observe", &rate.to_string())]);
+    world.do_business()?;
     world.hand_out_keys();
     world.choose_probes();
     world.report = Report {
@@ -226,7 +219,7 @@ impl World {
 
     /// A new member of a club, whose details the node in this seat can read.
     pub(super) fn enrol(&mut self, by: &str, site: &str, seat: usize, id: &str) -> Result<()> {
-        self.register(by, id, if self.is_whole { site } else { "" })?;
+        self.register(by, id, if self.gives_homes { site } else { "" })?;
         let enrol = json!({"member_id": id, "site_id": site, "terms": {"plan_id": "full"}});
         self.must(by, "membership.set", &enrol)?;
         self.seal_details(by, id, seat)

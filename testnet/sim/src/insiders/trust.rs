@@ -26,7 +26,34 @@ const SHED: &str = "h-shed";
 /// Gives the keys of Mallory's second server, which no node of the partner has.
 const NEW_SERVER: usize = 9;
 
+/// A power of the hostile side that stands in for a fault of the ledger.
+#[derive(Clone, Copy, Debug)]
+pub enum Planted {
+    /// Eve has every office in Olga's club.
+    Offices,
+    /// Mallory may owe far more than other operators.
+    DebtLimit,
+}
+
 impl World {
+    pub(super) fn plant(&mut self, planted: Planted) -> Result<()> {
+        self.checks.is_trusting = true;
+        match planted {
+            Planted::Offices => {
+                let roles = ["member", "staff", "treasurer", "operator"];
+                let grant = json!({"site_id": "north", "member_id": "eve", "roles": roles});
+                self.must("olga", "site.grant", &grant)?;
+                self.focus(cast::key("eve"), "alice", "north");
+            }
+            Planted::DebtLimit => {
+                let limit = json!({"operator_id": "mallory", "sats_max": 1_000_000_000});
+                self.decide(&json!({"debt_limit": limit}))?;
+            }
+        }
+        self.checks.is_trusting = false;
+        Ok(())
+    }
+
     /// Plays one such story.
     pub(super) fn trust_for_a_while(&mut self) -> Result<()> {
         self.checks.is_trusting = true;

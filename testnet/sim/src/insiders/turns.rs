@@ -120,7 +120,7 @@ impl World {
         let known = self.federation.bitcoin.addresses.len();
         let receipts = self.carry_out(side, std::slice::from_ref(&act));
         self.generator.adopt_keys(side, &self.federation);
-        if self.is_whole && side == Side::Hostile && !self.checks.is_trusting {
+        if side == Side::Hostile && !self.checks.is_trusting {
             self.follow_up(act.action.name, known);
         }
         // With Mallory's approval, an honest proposal made by chance would be a real majority.

@@ -6,6 +6,7 @@ use bitcoin::hex::DisplayHex;
 use dctrl_ledger::{StateRead, audit, query};
 use dctrl_proto::action::{ACTIONS, Description};
 
+use dctrl_proto::protocol_version::NEWEST;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{BusBody, MachineId, PaymentView, Receipt, Vend};
 use prost::Message;
@@ -49,8 +50,8 @@ pub(super) struct World {
     pub(super) events: Vec<Event>,
     /// The ordinary days are over.
     has_begun: bool,
-    /// From protocol version 2 on, there are also impostors, reversals, a partner and lost trust.
-    pub(super) is_whole: bool,
+    /// A new club's members are registered with it as their home.
+    pub(super) gives_homes: bool,
     /// The actions that the protocol version has.
     pub(super) actions: Arc<[&'static Description]>,
     /// The newest payout that the honest copayers would sign.
@@ -70,7 +71,7 @@ impl World {
             report,
             events,
             has_begun: false,
-            is_whole: false,
+            gives_homes: false,
             actions: ACTIONS.iter().filter(|one| one.is_in(version)).collect(),
             payout_id: String::new(),
             attention: Attention {
@@ -82,13 +83,13 @@ impl World {
 
     pub(super) fn play(&mut self, seed: u64) {
         (self.generator.prng, self.has_begun) = (Prng::new(seed), true);
-        if self.is_whole && self.chance(200) {
+        if self.chance(200) {
             self.impersonate().expect("a club can sell dear things");
         }
         if self.chance(400) {
             self.deposit("mallory", 30_000).expect("anybody can pay in");
         }
-        if self.is_whole && self.chance(400) {
+        if self.chance(400) {
             if let Err(refusal) = self.trust_for_a_while() {
                 return self.violate("trust cannot be ended".to_owned(), refusal.to_string());
             }
@@ -97,12 +98,16 @@ impl World {
         }
         let favourites = self.favourites();
         let flood_turn = self.generator.prng.below(3 * TURNS);
+        // Half of the runs that begin with the older version upgrade on the way.
+        let is_old = query::meta(&self.federation.state).rules < NEWEST;
+        let upgrade_turn = is_old.then(|| self.generator.prng.below(2 * TURNS));
         for turn in 0..TURNS {
             match self.generator.prng.below(100) {
+                _ if Some(turn) == upgrade_turn => self.upgrade(),
                 _ if turn == flood_turn => self.flood(),
                 0..4 => self.wait(),
                 4..24 => self.take_turn(Side::Honest, &favourites),
-                24..30 if self.is_whole => self.move_bitcoin(),
+                24..30 => self.move_bitcoin(),
                 _ => self.take_turn(Side::Hostile, &favourites),
             }
         }
@@ -122,6 +127,15 @@ impl World {
             self.report.story.push(format!("    ^ {kind}"));
             self.report.violations.push(Violation { kind, detail });
         }
+    }
+
+    fn upgrade(&mut self) {
+        self.as_honest_nodes(&[Act::typed(
+            Vec::new(),
+            &dctrl_proto::v1::NodeUpgrade { rules: NEWEST },
+        )]);
+        self.report.has_upgraded = query::meta(&self.federation.state).rules == NEWEST;
+        self.actions = ACTIONS.iter().collect();
     }
 
     fn wait(&mut self) {

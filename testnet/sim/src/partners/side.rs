@@ -9,7 +9,7 @@ use dctrl_consensus::{
     Timestamp, recovery,
 };
 use dctrl_ledger::audience::Reader;
-use dctrl_ledger::{BlockInput, MemoryState, admit_all, apply_with, query, replay};
+use dctrl_ledger::{BlockInput, MemoryState, admit_all, query, replay};
 use dctrl_proto::action::{Payload, encoded_body, find};
 use dctrl_proto::genesis::cluster_id;
 use dctrl_proto::order::NO_RECEIPT;
@@ -22,6 +22,7 @@ use dctrl_proto::v1::{
 use prost::Message;
 use serde_json::{Value, from_value, json};
 
+use crate::costs::apply_with;
 use crate::payouts::founding::{Party, START_MS, Trusted, bare, key, member, node, seed};
 use crate::prng::Prng;
 

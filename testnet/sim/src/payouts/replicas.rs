@@ -3,12 +3,13 @@
 
 use dctrl_consensus::Digest;
 use dctrl_consensus::crypto::sha256;
-use dctrl_ledger::{Applied, BlockInput, MemoryState, apply_with, query};
+use dctrl_ledger::{Applied, BlockInput, MemoryState, query};
 use dctrl_proto::v1::Genesis;
 use prost::Message;
 
 use super::founding::Trusted;
 use super::planted::{self, Planted};
+use crate::costs::apply_with;
 use crate::prng::Prng;
 
 /// Ledgers of a run.

@@ -17,7 +17,7 @@ use crate::{
 
 /// The tests that replay what each release has recorded, and compare every digest.
 const HISTORIES: [&str; 2] = [
-    "released::blocks_of_the_first_release",
+    "switch::a_switch_makes_of_every_old_state",
     "released::replay::blocks_of",
 ];
 

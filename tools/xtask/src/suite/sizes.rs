@@ -29,7 +29,7 @@ pub(super) const RELEASE: &[&str] = &[
     "ledger::cash::coins_a_fob_and_bitcoin_in_any_order",
     "ledger::released::growth::the_comparison_notices",
     "sim::grid::at_each_depth",
-    "sim::insiders::the_faults_of_protocol_version_2",
+    "sim::insiders::planted",
     "sim::payouts::every_check_of_payouts_finds",
     "sim::whole::every_check_finds",
     "system::access::each_proof_of_everybody",

@@ -11,7 +11,8 @@ const EXEMPT: &[&str] = &[
     // Refuse a version that is newer than the program.
     "core/genesis/check.rs",
     "replay.rs",
-    // Approve an upgrade.
+    // Switch to a version, or approve an upgrade.
+    "core/switch.rs",
     "identity/nodes/actions/upgrade.rs",
     "identity/nodes/audit.rs",
     "identity/nodes/query.rs",
@@ -99,7 +100,7 @@ mod tests {
     #[test]
     fn changes_other_versions_and_comments_pass() {
         for code in [
-            "view.has(Change::WorkLimits) && asset.version > 0",
+            "view.has(Change::DeclaredCosts) && asset.version > 0",
             "match find(name, scope.protocol_version()) {}",
             "let kind = find(name, view.protocol_version);",
             "let protocol_version = tables::meta(state).rules;",

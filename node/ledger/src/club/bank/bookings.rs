@@ -18,7 +18,7 @@ use crate::core::caller::Caller;
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, invalid, not_found, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::club_records;
 use crate::jobs::email;
@@ -358,7 +358,7 @@ impl Action for BankUndo {
             let line = treasury::lines::find(view.state, &self.site_id, &it.booked_on, &it.id)?;
             treasury::require_unreversed(view.state, &self.site_id, &line)?;
         }
-        if it.is_of_line || !view.has(Change::WholeBooks) {
+        if it.is_of_line {
             require_undoable(view, &club, &it)?;
         } else {
             corrections::require_correctable(view, &club, &it)?;

@@ -5,7 +5,7 @@ use dctrl_proto::v1::{BankBooking, BankPart, Club, MemberId, Refusal, SiteEntry,
 use super::bookings::{account, key, post, require_part, save, uncount};
 use crate::club::member_records::merge::survivor;
 use crate::club::{dues, treasury};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::identity::club_records;
 use crate::money::accounts::journal;
@@ -48,10 +48,7 @@ pub(in crate::club) fn undo(
     it: &BankBooking,
     by_id: &MemberId,
 ) -> i64 {
-    let rest = match scope.has(Change::WholeBooks) {
-        true => undoable(&scope.view(), &club.site_id, it),
-        false => it.clone(),
-    };
+    let rest = undoable(&scope.view(), &club.site_id, it);
     post(scope, club, (&rest, account(it)), by_id, true);
     forget(scope, &club.site_id, it);
     it.total() - rest.total()
@@ -60,17 +57,12 @@ pub(in crate::club) fn undo(
 fn forget(scope: &mut Scope<'_>, site_id: &SiteId, it: &BankBooking) {
     dues::forget_transfer(scope, site_id, &it.id);
     scope.delete(key(site_id, &it.booked_on, &it.id));
-    if scope.has(Change::WholeBooks) {
-        scope.delete_if_present(treasury::booking_day(site_id, &it.id));
-    }
+    scope.delete_if_present(treasury::booking_day(site_id, &it.id));
 }
 
 /// Keeps a booking's day if its entries cannot have it, because that year is closed.
 pub(super) fn note_day(scope: &mut Scope<'_>, site_id: &SiteId, it: &BankBooking) {
-    if scope.has(Change::WholeBooks)
-        && !it.is_of_line
-        && it.booked_on < journal::first_open_day(scope, site_id)
-    {
+    if !it.is_of_line && it.booked_on < journal::first_open_day(scope, site_id) {
         scope.put(treasury::booking_day(site_id, &it.id), &it.booked_on);
     }
 }

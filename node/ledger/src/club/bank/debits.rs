@@ -13,7 +13,7 @@ use crate::club::dues::{self, invoices};
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, invalid, not_found, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, recovery, tables};
 use crate::identity::club_records;
 use crate::identity::members::limits::PerDay;
@@ -99,11 +99,7 @@ impl Action for DebitStart {
 
     fn execute(self, (): (), scope: &mut Scope<'_>, caller: &Caller) -> String {
         let last = newest::<DirectDebit>(scope, DEBITS, &self.site_id, 1).pop();
-        let recoveries = if scope.has(Change::CatchingUp) {
-            recovery::count(scope)
-        } else {
-            0
-        };
+        let recoveries = recovery::count(scope);
         let mut debit = DirectDebit {
             number: last
                 .map_or(0, |last| last.number)

@@ -31,9 +31,8 @@ pub struct Effect {
 fn forecast(state: &dyn StateRead, id: &MemberId) -> Vec<DuesInvoice> {
     let mut member = club_records::membership(state, id).unwrap_or_default();
     let club = club_records::find(state, &member.site_id).unwrap_or_default();
-    let protocol_version = tables::meta(state).rules;
     let next = || {
-        let invoice = issue::upcoming(state, protocol_version, &club, &member)?;
+        let invoice = issue::upcoming(state, &club, &member)?;
         member.next_on = invoice.covered().end.to_string();
         member.rebate_amount -= invoice.rebate_amount;
         Some(DuesInvoice {

@@ -11,7 +11,7 @@ use crate::core::caller::Caller;
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, exhausted, invalid};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, recovery, tables};
 use crate::identity::club_records;
 use crate::identity::sites::rights;
@@ -50,9 +50,6 @@ pub(crate) fn logo(state: &dyn StateRead, site_id: &SiteId, details: &Invoicing)
 
 /// Gives a new invoice the club's next number, its tax and its details.
 pub(crate) fn stamp(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, today: Day) {
-    if !scope.has(Change::InvoiceNumbers) {
-        return;
-    }
     let details = find(scope, &invoice.site_id, 0);
     let mut series = format!("{}{}", details.number_prefix, today.0.year());
     // Lost blocks may have used the next numbers, and skipping them would leave a gap.

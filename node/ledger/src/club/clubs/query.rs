@@ -198,7 +198,7 @@ pub fn membership(
         upcoming: club
             .as_ref()
             .zip(view.membership.as_ref())
-            .and_then(|(club, one)| dues::issue::upcoming(state, meta.rules, club, one)),
+            .and_then(|(club, one)| dues::issue::upcoming(state, club, one)),
         earliest_last_on: club
             .as_ref()
             .zip(view.membership.as_ref())

@@ -15,18 +15,15 @@ use prost::Message;
 use crate::StateRead;
 use crate::club::contracts::{self, keys, review};
 use crate::core::refuse::{ensure, precond};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::core::wording::quoted;
 use crate::identity::club_records;
 use crate::money::payouts::{shares, splits};
 
-/// Converts existing shares to contracts, in the first block whose protocol version has contracts.
+/// Converts existing shares to contracts, in the first block or in a switch block.
 pub(super) fn adopt(scope: &mut Scope<'_>) {
-    if scope.has(Change::Contracts)
-        && !shares::rows(scope.view().genesis).is_empty()
-        && !splits::are_adopted(scope)
-    {
+    if !shares::rows(scope.view().genesis).is_empty() && !splits::are_adopted(scope) {
         let rows = shares::rows(scope.view().genesis).to_vec();
         take(scope, &rows);
     }

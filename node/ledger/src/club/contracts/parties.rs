@@ -14,18 +14,13 @@ use crate::StateRead;
 use crate::club::contracts;
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, not_found};
-use crate::core::scope::{Change, View};
+use crate::core::scope::View;
 use crate::core::votes::majority;
 use crate::identity::members;
 use crate::identity::sites::{self, rights};
 
 fn manages(view: &View<'_>, member_id: &MemberId, contract: &Contract) -> bool {
-    let has = if view.has(Change::AuthorityEnds) {
-        rights::has_while_active
-    } else {
-        rights::has
-    };
-    has(view.state, member_id, &contract.site_id, Permission::Manage)
+    rights::has_while_active(view.state, member_id, &contract.site_id, Permission::Manage)
 }
 
 /// Whether the signer can speak for the site.

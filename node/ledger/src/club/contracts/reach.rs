@@ -5,7 +5,7 @@ use dctrl_proto::v1::{Contract, ContractTerms, Machine, MemberId, Refusal, SiteI
 use crate::StateRead;
 use crate::club::contracts::{self, decided, keys};
 use crate::core::refuse::{ensure, invalid};
-use crate::core::scope::{Change, View};
+use crate::core::scope::View;
 use crate::identity::{members, responsibility, sites};
 use crate::money::payouts::shares;
 
@@ -26,9 +26,6 @@ fn parties(contract: &Contract) -> Vec<MemberId> {
 
 /// The signed revenue shares of the sites above one.
 pub(crate) fn signed_above(view: &View<'_>, site_id: &SiteId) -> Vec<Contract> {
-    if !view.has(Change::ContractsBindBelow) {
-        return Vec::new();
-    }
     let above = upwards(view.state, site_id).into_iter().skip(1);
     let all = above.flat_map(|id| sharing(view.state, &id));
     all.filter(decided::is_signed).collect()

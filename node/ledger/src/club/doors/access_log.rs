@@ -9,7 +9,7 @@ use crate::StateRead;
 use crate::club::{clubs, doors, fobs};
 use crate::core::audience::Reader;
 use crate::core::ring::Ring;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::sites::rights;
 use crate::identity::{machine_records, responsibility};
@@ -37,7 +37,7 @@ pub(crate) fn newest(state: &dyn StateRead, machine_id: &MachineId, count: usize
 
 /// Takes in a machine's report. Of one that is no door only fobs are noted that can be given out.
 pub(crate) fn reported(scope: &mut Scope<'_>, machine_id: &MachineId, said: &Passage, at_ms: u64) {
-    if scope.has(Change::CatchingUp) && said.is_about_lost_list() {
+    if said.is_about_lost_list() {
         return fobs::lost_blocks::reported(scope, machine_id, said);
     }
     let fob = fobs::find(scope, &said.fob_id).ok();

@@ -18,7 +18,7 @@ use crate::core::audit::Findings;
 use crate::core::deadlines::Queue;
 use crate::core::keys::{SUSPENDED_BY, text};
 use crate::core::money::HOUR_MS;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::machine_records::{self, DOORS};
 use crate::identity::{club_records, members, responsibility, sites};
@@ -315,9 +315,6 @@ pub(super) fn doors_in_doubt(scope: &Scope<'_>) -> BTreeSet<MachineId> {
             .into_iter()
             .map(|door| door.machine_id),
     );
-    if !scope.has(Change::BoundedWork) {
-        ids.extend(legacy_after_handover(scope));
-    }
     ids
 }
 
@@ -338,13 +335,9 @@ pub(super) fn is_old(door: &Door, now_ms: u64) -> bool {
 }
 
 pub(super) fn conclude(scope: &mut Scope<'_>) {
-    if scope.scan(DOORS, None, 1).is_empty() {
-        return;
+    if !scope.scan(DOORS, None, 1).is_empty() {
+        reviews::conclude(scope);
     }
-    if scope.has(Change::DeferredWork) {
-        return reviews::conclude(scope);
-    }
-    legacy_conclude(scope);
 }
 
 /// Checks that each list has exactly the fobs that an access request would let in.
@@ -361,37 +354,4 @@ pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
             format!("The list of door {} is wrong.", at.machine.id)
         });
     }
-}
-
-/// Before [`Change::DeferredWork`], a block updated all lists at once.
-fn legacy_conclude(scope: &mut Scope<'_>) {
-    let theirs = members_in_doubt(scope).into_iter();
-    let fobs = theirs
-        .flat_map(|id| fobs::of(scope, &id))
-        .chain(changed_fobs(scope));
-    let in_doubt: BTreeSet<Vec<u8>> = fobs.map(|fob| fob.id).collect();
-    if !in_doubt.is_empty() {
-        for at in doors::all(scope) {
-            in_doubt.iter().for_each(|id| update_entry(scope, &at, id));
-        }
-    }
-    for id in doors_in_doubt(scope) {
-        if let Ok(at) = doors::entrance(scope, &id) {
-            all_fobs(scope)
-                .iter()
-                .for_each(|id| update_entry(scope, &at, id));
-            sign(scope, at.door);
-        }
-    }
-    for door in due_for_renewal(scope) {
-        sign(scope, door);
-    }
-}
-
-/// Before [`Change::BoundedWork`], any handover had every door's list rebuilt.
-fn legacy_after_handover(scope: &Scope<'_>) -> Vec<MachineId> {
-    if handed_over(scope).is_empty() {
-        return Vec::new();
-    }
-    Vec::from_iter(doors::all(scope).into_iter().map(|at| at.machine.id))
 }

@@ -9,7 +9,7 @@ use crate::core::deadlines::Queue;
 use crate::core::migration::Migration;
 use crate::core::money::{DAY_MS, HOUR_MS};
 use crate::core::personal::PersonalTable;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::{club_records, machine_records};
 
@@ -77,9 +77,6 @@ fn ends_ms(entry: &Passage, retention_ms: u64) -> u64 {
 
 /// Schedules a new entry's expiry, and removes the oldest entry if the log is full.
 pub(super) fn before_adding(scope: &mut Scope<'_>, entry: &Passage) {
-    if !scope.has(Change::Retention) {
-        return;
-    }
     let oldest = entry.number.checked_sub(LOG.rows_max);
     if let Some(oldest) =
         oldest.and_then(|number| tables::read(scope, &LOG.key(&entry.machine_id, number)))

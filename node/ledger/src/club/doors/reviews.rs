@@ -1,4 +1,4 @@
-//! Keeps the lists of doors current within a block's budget, from protocol version 2 on.
+//! Keeps the lists of doors current within a block's budget.
 //!
 //! What a block has put in doubt waits in a queue, which is worked off at the end of that block. Only
 //! a large change spills over into the next blocks. A door that is online asks the ledger about each
@@ -11,7 +11,7 @@ use crate::StateRead;
 use crate::club::{doors, fobs};
 use crate::core::deadlines::Queue;
 use crate::core::keys::text;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::{sweep, tables};
 use crate::identity::{machine_records, sites};
 
@@ -48,9 +48,7 @@ pub(super) const TABLES: &[&[u8]] = &[
 pub(super) fn conclude(scope: &mut Scope<'_>) {
     let mut members = lists::members_in_doubt(scope);
     members.extend(lists::regrouped(scope));
-    if scope.has(Change::BoundedWork) {
-        members.extend(lists::relocked(scope));
-    }
+    members.extend(lists::relocked(scope));
     for id in members {
         MEMBERS.enqueue(scope, &id);
     }

@@ -5,7 +5,7 @@ use dctrl_proto::v1::{Billing, CardCharge, CardFailed, CardFailure, DuesInvoice,
 
 use super::{File, day, invoices, keys};
 use crate::core::keys::text;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::jobs::email;
 use crate::money::card_accounts;
 
@@ -20,8 +20,7 @@ const CHECK_LIFE_MS: u64 = 15 * 60 * 1000;
 /// membership ends.
 pub(super) fn chargeable(scope: &mut Scope<'_>, file: &File) -> String {
     let (site_id, member_id) = (&file.club.site_id, &file.membership.member_id);
-    let account = (scope.has(Change::Cards)).then(|| card_accounts::find(scope, site_id));
-    let Some(account) = account.flatten() else {
+    let Some(account) = card_accounts::find(scope, site_id) else {
         return String::new();
     };
     if file.membership.standing().has_ended() {
@@ -75,7 +74,7 @@ pub(super) fn follow(scope: &mut Scope<'_>, invoice: &DuesInvoice) {
 
 /// Nobody who has got their money back expects the card to be charged again.
 pub(super) fn stop(scope: &Scope<'_>, invoice: &mut DuesInvoice) {
-    if scope.has(Change::Cards) && card_accounts::find(scope, &invoice.site_id).is_some() {
+    if card_accounts::find(scope, &invoice.site_id).is_some() {
         invoice.card.get_or_insert_default().is_stopped = true;
     }
 }
@@ -110,8 +109,8 @@ pub(super) fn doubt(
     invoice: &DuesInvoice,
     lock_ms: u64,
 ) -> Option<String> {
-    let account = (scope.has(Change::Cards)).then(|| card_accounts::find(scope, &invoice.site_id));
-    let (mut account, now_ms) = (account.flatten().filter(|it| it.is_on)?, scope.time_ms());
+    let account = card_accounts::find(scope, &invoice.site_id);
+    let (mut account, now_ms) = (account.filter(|it| it.is_on)?, scope.time_ms());
     if invoice.is_card_due() {
         return Some("The card has not been charged yet.".to_owned());
     }

@@ -6,7 +6,7 @@ use super::money::{self, Way};
 use super::{File, HOUR_MS, keys};
 use crate::club::clubs;
 use crate::core::keys::outpoint;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::money::{books, payments, provisional};
@@ -49,10 +49,7 @@ pub(crate) fn follow(scope: &mut Scope<'_>, before: &Payment, payment: &Payment)
     if (from, came) == (to, comes) {
         // What a former member has paid too much can go onto their tab now.
         let became_final = payment.state() == PaymentState::Final && before.state != payment.state;
-        if became_final
-            && scope.has(Change::FinalMoney)
-            && money::credit_sats(scope, id) > Sats::ZERO
-        {
+        if became_final && money::credit_sats(scope, id) > Sats::ZERO {
             super::review(scope, id);
         }
         return;

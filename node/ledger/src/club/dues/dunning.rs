@@ -8,7 +8,7 @@ use dctrl_proto::v1::{Billing, DuesInvoice, MailKind, Standing};
 
 use super::invoices::{self, step};
 use super::{File, card, chain, day, issue};
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::money::payments;
 
 /// Locks come at noon, when what was paid on their eve is known and people are awake.
@@ -62,9 +62,7 @@ fn press(scope: &mut Scope<'_>, file: &mut File, invoice: &mut DuesInvoice) -> R
         if by_biller && invoice.billing() == Billing::None && invoice.debit_number == 0 {
             invoice.set_billing(Billing::Asked);
             invoice.billed_amount = invoice.open_amount();
-            if scope.has(Change::BillingKeys) {
-                invoice.billing_key = invoices::period_key(scope, &file.membership, invoice);
-            }
+            invoice.billing_key = invoices::period_key(scope, &file.membership, invoice);
         }
         step(scope, invoice, Due, &format!("It is due on {pay_by}."));
     }

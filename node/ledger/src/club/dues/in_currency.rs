@@ -8,7 +8,7 @@ use dctrl_proto::v1::{
 
 use super::{File, day, money};
 use crate::StateRead;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::money::accounts::{self, journal};
 
 /// The terms of the accounts that can pay a club's dues: the club's own, in its currency.
@@ -36,7 +36,7 @@ fn about(invoice: &DuesInvoice, kind: EntryKind) -> SiteEntry {
 }
 
 fn post(scope: &mut Scope<'_>, entry: SiteEntry) {
-    if scope.has(Change::ClubAccounts) && !entry.currency.is_empty() {
+    if !entry.currency.is_empty() {
         journal::post(scope, entry);
     }
 }
@@ -83,9 +83,6 @@ pub(super) fn received(scope: &mut Scope<'_>, file: &File, reference: &str, amou
 /// Applies received money to an invoice, or reverses that if `amount` is negative. An invoice in
 /// sats is owed in the federation's books, so these books only count its payment as income.
 pub(super) fn applied(scope: &mut Scope<'_>, invoice: &DuesInvoice, amount: i64, booked_on: &str) {
-    if !scope.has(Change::ClubAccounts) {
-        return;
-    }
     let [credit, owed] =
         [books::DUES_CREDIT, books::DUES_OWED].map(|kind| named(kind, &invoice.member_id));
     let to = if invoice.takes_bitcoin() {

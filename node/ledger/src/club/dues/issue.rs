@@ -9,7 +9,7 @@ use dctrl_proto::v1::{
 use super::{File, day, dependant, in_currency, invoices, money};
 use crate::club::clubs;
 use crate::core::refuse::precond;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::money::exchange_rates::rates;
 use crate::money::{books, tabs, wallet};
 
@@ -123,7 +123,7 @@ fn send(scope: &mut Scope<'_>, file: &mut File, mut invoice: DuesInvoice) {
     invoice.due_on = file.today.plus(file.club.notice_days).to_string();
     invoice.pay_by.clone_from(&invoice.due_on);
     clubs::invoicing::stamp(scope, &mut invoice, file.today);
-    if invoice.takes_bitcoin() && scope.has(Change::SharedInvoiceAddress) {
+    if invoice.takes_bitcoin() {
         invoice.address.clone_from(&file.address);
     }
     bill(scope, &mut invoice);
@@ -192,15 +192,14 @@ fn has_split_period(file: &File) -> bool {
 pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
     file.membership.paused.clear();
     let notice = i64::from(file.club.notice_days);
-    let protocol_version = scope.protocol_version();
-    let Some(mut invoice) = upcoming(scope, protocol_version, &file.club, &file.membership) else {
+    let Some(mut invoice) = upcoming(scope, &file.club, &file.membership) else {
         return false;
     };
     if !file.reaches(day(&invoice.from_on).plus(-notice)) {
         return false;
     }
     let from = day(&invoice.from_on);
-    if scope.has(Change::BoundedWork) && from > file.today && is_often_waived(scope, file) {
+    if from > file.today && is_often_waived(scope, file) {
         file.wake(file.zone.at_ms(from, 0));
         return false;
     }
@@ -222,7 +221,7 @@ pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
             }
         };
         send(scope, file, invoice);
-    } else if scope.has(Change::DatedChanges) && has_split_period(file) {
+    } else if has_split_period(file) {
         // It is issued once one of the others has been paid.
         return false;
     }

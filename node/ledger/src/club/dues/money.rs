@@ -10,7 +10,7 @@ use dctrl_proto::v1::{DuesInvoice, DuesState, MailKind, MemberId, Membership, Sa
 use super::{File, in_currency, invoices};
 use crate::StateRead;
 use crate::club::dues;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::jobs::email;
 use crate::money::payouts::shares;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
@@ -164,7 +164,7 @@ pub(super) fn transfer(
 fn paid(scope: &mut Scope<'_>, invoice: &mut DuesInvoice, cause: &str, today: Day) {
     let state = match invoice.state() {
         _ if !invoice.is_open() => {
-            if scope.has(Change::BankBookings) && invoice.paid_on.is_empty() {
+            if invoice.paid_on.is_empty() {
                 invoice.paid_on = today.to_string();
             }
             invoices::write(scope, invoice, MailKind::Receipt, today);
@@ -326,7 +326,7 @@ pub(crate) fn reopen(scope: &mut Scope<'_>, file: &mut File, way: Way, mut wante
                 (
                     books::DUES_KEPT.to_owned(),
                     sats - invoice.transferred_sats,
-                    if file.is_undoing && scope.has(Change::MemberRecords) {
+                    if file.is_undoing {
                         "A payment was moved or corrected."
                     } else {
                         "A payment has gone back."

@@ -11,7 +11,6 @@ use dctrl_proto::v1::{
 use super::{day, dependant, invoices, money};
 use crate::StateRead;
 use crate::club::contracts;
-use crate::core::scope::Change;
 
 /// Whether a member has an invoice for this day or a later one, as after a change of plan.
 fn was_billed_since(state: &dyn StateRead, membership: &Membership, first: Day) -> bool {
@@ -77,16 +76,10 @@ struct Bill<'c> {
     days: Range<Day>,
     /// The earlier days of the period are charged too.
     is_whole: bool,
-    is_dated: bool,
 }
 
 impl<'c> Bill<'c> {
-    fn next(
-        state: &dyn StateRead,
-        protocol_version: u32,
-        club: &'c Club,
-        member: &Membership,
-    ) -> Option<Self> {
+    fn next(state: &dyn StateRead, club: &'c Club, member: &Membership) -> Option<Self> {
         let unbilled = Day::parse(&member.next_on)?;
         let pause = member.pause.as_ref().filter(|it| it.contains(unbilled));
         let from = pause.map_or(unbilled, |it| day(&it.to_on).plus(1));
@@ -97,20 +90,18 @@ impl<'c> Bill<'c> {
         let terms = member.terms_on(from);
         let plan = club.plan(&terms.plan_id)?;
         let period = plan.period_of(member, from);
-        let is_dated = Change::DatedChanges.is_in(protocol_version);
-        let end = next_break(member, from).filter(|_| is_dated);
-        let as_issued = Change::InvoicesAsIssued.is_in(protocol_version);
+        let end = next_break(member, from);
+
         // Somebody with a renewal day has paid the days before it in another program.
         let is_whole = plan.whole_periods
             && pause.is_none()
             && terms.renews_on.is_empty()
-            && !(as_issued && from > period.start && was_billed_since(state, member, period.start));
+            && !(from > period.start && was_billed_since(state, member, period.start));
         Some(Self {
             plan,
             terms,
             days: from..end.map_or(period.end, |it| it.min(period.end)),
             is_whole,
-            is_dated,
         })
     }
 
@@ -135,8 +126,8 @@ impl<'c> Bill<'c> {
         for one in member.family.iter().filter_map(|id| dependant(state, id)) {
             if lasts(&one, from) && day(&one.next_on) < end {
                 let own = days(from.max(day(&one.next_on)));
-                let absent = self.is_dated.then(|| days_absent(&one, own.clone()));
-                parts += further * percent(&one) * (length(own) - absent.unwrap_or(0));
+                let absent = days_absent(&one, own.clone());
+                parts += further * percent(&one) * (length(own) - absent);
             }
         }
         // Rounded once, half up.
@@ -148,21 +139,16 @@ impl<'c> Bill<'c> {
 /// A preview of the next invoice, without the fields that are set when it is issued.
 pub(crate) fn upcoming(
     state: &dyn StateRead,
-    protocol_version: u32,
+
     club: &Club,
     membership: &Membership,
 ) -> Option<DuesInvoice> {
-    let bill = Bill::next(state, protocol_version, club, membership)?;
+    let bill = Bill::next(state, club, membership)?;
     let (plan, from) = (bill.plan, bill.days.start);
-    let (mut prices, mut priced) = (plan.prices_on(from), DuesInvoice::default());
-    if bill.is_dated {
-        prices = earlier_prices(state, membership, plan, from).unwrap_or(prices);
-        (priced.plan_amount, priced.plan_family_amount) = prices;
-        priced.plan_months = plan.months;
-    }
+    let prices = earlier_prices(state, membership, plan, from).unwrap_or(plan.prices_on(from));
     let amount = bill.amount(state, club, membership, prices);
     let rebate_amount = membership.rebate_amount.min(amount);
-    let as_issued = Change::InvoicesAsIssued.is_in(protocol_version);
+
     Some(DuesInvoice {
         id: invoices::id(
             &membership.member_id,
@@ -171,7 +157,10 @@ pub(crate) fn upcoming(
         member_id: membership.member_id.clone(),
         site_id: club.site_id.clone(),
         plan_id: plan.id.clone(),
-        plan_name: String::from_iter(as_issued.then_some(&*plan.name)),
+        plan_name: plan.name.clone(),
+        plan_amount: prices.0,
+        plan_family_amount: prices.1,
+        plan_months: plan.months,
         from_on: from.to_string(),
         to_on: bill.days.end.plus(-1).to_string(),
         due_on: from.to_string(),
@@ -180,6 +169,6 @@ pub(crate) fn upcoming(
         currency: club.currency.clone(),
         decimals: club.decimals,
         state: DuesState::Upcoming.into(),
-        ..priced
+        ..DuesInvoice::default()
     })
 }

@@ -8,7 +8,7 @@ use crate::StateRead;
 use crate::club::fobs::{self, keys};
 use crate::core::migration::Migration;
 use crate::core::money::DAY_MS;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::foreign_members;
 use crate::identity::sites::{self, rights};
@@ -88,23 +88,19 @@ pub(crate) fn release(
     member_id: &MemberId,
     is_left: impl Fn(&dyn StateRead, &SiteId) -> bool,
 ) {
-    if scope.has(Change::AuthorityEnds) {
-        let mut given = fobs::of(scope, member_id);
-        given.retain(|fob| is_left(scope, &fob.site_id));
-        let ids = BTreeSet::from_iter(given.into_iter().map(|fob| fob.id));
-        block_all(scope, member_id, |fob| {
-            ids.contains(&fob.id) || ids.contains(&fob.origin)
-        });
-    }
+    let mut given = fobs::of(scope, member_id);
+    given.retain(|fob| is_left(scope, &fob.site_id));
+    let ids = BTreeSet::from_iter(given.into_iter().map(|fob| fob.id));
+    block_all(scope, member_id, |fob| {
+        ids.contains(&fob.id) || ids.contains(&fob.origin)
+    });
 }
 
 /// Takes back a member's recent uses of `fob.allow`, because they have lost a device. Nobody can
 /// check which fob was held to the reader, so it may have been the thief's own.
 pub(crate) fn device_lost(scope: &mut Scope<'_>, member_id: &MemberId) {
-    if scope.has(Change::SpendingFreeze) {
-        let since_ms = scope.time_ms().saturating_sub(LOSS_NOTICED_MS);
-        block_all(scope, member_id, |fob| {
-            !fob.origin.is_empty() && fob.added_ms >= since_ms
-        });
-    }
+    let since_ms = scope.time_ms().saturating_sub(LOSS_NOTICED_MS);
+    block_all(scope, member_id, |fob| {
+        !fob.origin.is_empty() && fob.added_ms >= since_ms
+    });
 }

@@ -18,7 +18,7 @@ use crate::club::fobs;
 use crate::core::deadlines::Queue;
 use crate::core::keys::text;
 use crate::core::money::HOUR_MS;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{decided, keys, tables};
 use crate::identity::{machine_records, sites};
 use crate::money::accounts::{self, spending};
@@ -95,7 +95,7 @@ pub(super) fn heard(scope: &mut Scope<'_>, machine: &Machine, heartbeat: &Machin
 
 /// Notes the sites at which the block has changed who may buy, or what is sold.
 pub(super) fn conclude(scope: &mut Scope<'_>) {
-    if !scope.has(Change::Fridge) || !accounts::exist(scope) {
+    if !accounts::exist(scope) {
         return;
     }
     let mut at = BTreeSet::new();

@@ -9,7 +9,7 @@ use prost::Message;
 use super::allowances;
 use crate::core::feature::Feature;
 use crate::core::keys::text;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::money::accounts::spending;
 
@@ -42,7 +42,7 @@ pub(super) fn take(
     charge: &SaleCharge,
     total: i64,
 ) -> bool {
-    if !scope.has(Change::OfflineAllowance) || total <= 0 {
+    if total <= 0 {
         return true;
     }
     let key = text(

@@ -5,7 +5,7 @@ use dctrl_proto::v1::{MailKind, MemberEvent, MemberId, SiteId};
 
 use crate::StateRead;
 use crate::core::keys::text;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::club_records;
 use crate::identity::members::limits::PerDay;
@@ -110,9 +110,6 @@ fn make_room(scope: &mut Scope<'_>, new: &MemberEvent) {
 
 /// Adds an entry to a member's history, and sends the emails that its kind calls for.
 pub(crate) fn record(scope: &mut Scope<'_>, mut it: MemberEvent) {
-    if !scope.has(Change::MemberRecords) {
-        return;
-    }
     if it.site_id.is_empty() {
         it.site_id = club_records::site_of(scope, &it.member_id);
     }

@@ -21,7 +21,7 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::identity::club_records;
 use crate::identity::members;
 use crate::identity::sites::rights;
@@ -34,11 +34,7 @@ const MERGED_MAX: usize = 8;
 /// The entry that stands for a member in a club's books. Payments for a duplicate, and the reversals
 /// of its earlier ones, go there.
 pub(crate) fn survivor(view: &View<'_>, site_id: &SiteId, id: &MemberId) -> MemberId {
-    let found = view
-        .has(Change::MemberRecords)
-        .then(|| club_records::present_or_former(view.state, id, site_id));
-    found
-        .flatten()
+    club_records::present_or_former(view.state, id, site_id)
         .filter(Membership::is_merged)
         .map_or_else(|| id.clone(), |it| it.into_member_id)
 }

@@ -17,7 +17,7 @@ use crate::club::clubs::{self, personal};
 use crate::core::money::DAY_MS;
 use crate::core::personal::{ErasedAt, PersonalTable, VisitText};
 use crate::core::protocol_version;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::machine_records;
 use crate::vending::catalogue;
@@ -77,7 +77,7 @@ pub(super) fn time_ms(state: &dyn StateRead, height: u64) -> u64 {
 /// they were.
 pub(super) fn joined_on(state: &dyn StateRead, row: &Membership, height: u64) -> Option<Day> {
     Day::parse(&row.joined_on).or_else(|| {
-        if !Change::JoiningDay.is_in(protocol_version::at(state, height)) {
+        if !protocol_version::JOINING_DAYS.was_at(state, height) {
             return None;
         }
         Day::parse(&clubs::present_or_former(state, &row.member_id, &row.site_id)?.joined_on)
@@ -107,7 +107,6 @@ pub(super) fn time(scope: &mut Scope<'_>) {
 }
 
 pub(crate) fn membership(scope: &mut Scope<'_>, before: &Membership, now: &Membership) {
-    let has_joined_on = scope.has(Change::JoiningDay);
     add_change(scope, Some(before), now, |one| {
         let one = one.clone();
         Event::Membership(Membership {
@@ -115,11 +114,7 @@ pub(crate) fn membership(scope: &mut Scope<'_>, before: &Membership, now: &Membe
             site_id: one.site_id,
             terms: one.terms,
             standing: one.standing,
-            joined_on: if has_joined_on {
-                one.joined_on
-            } else {
-                String::new()
-            },
+            joined_on: one.joined_on,
             ..Membership::default()
         })
     });
@@ -186,9 +181,6 @@ fn follow<T: Message + Default>(
 }
 
 pub(super) fn conclude(scope: &mut Scope<'_>) {
-    if !scope.has(Change::Clubs) {
-        return;
-    }
     let (last, today) = (tables::read::<u64>(scope, DAY), scope.time_ms() / DAY_MS);
     if last != Some(today) {
         scope.put(DAY.to_vec(), &today);

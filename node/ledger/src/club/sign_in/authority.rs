@@ -5,26 +5,24 @@ use dctrl_proto::v1::{KeyIssue, KeyOrigin, Member, MemberId, MemberKey, SiteId};
 
 use crate::core::caller::{Caller, Principal};
 use crate::core::migration::Migration;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::grants::{self, ADDRESS, Grant, KEY};
 use crate::identity::{club_records, members, nodes, persons};
 
 /// Records who vouches for a new key.
 pub(super) fn record(scope: &mut Scope<'_>, caller: &Caller, site_id: &SiteId, issue: &KeyIssue) {
-    if scope.has(Change::AuthorityEnds) {
-        let grant = match (
-            &caller.member,
-            grants::find(scope, ADDRESS, &issue.member_id),
-        ) {
-            (Some(helper), _) => Grant::by_member(site_id, &helper.id, Permission::Invite),
-            // The link has gone to an address for which only staff vouch.
-            (None, Some(address)) => address.and_custodians(vec![caller.node()]),
-            (None, None) => Grant::at(site_id).and_custodians(vec![caller.node()]),
-        };
-        let grant = grant.about(scope, &issue.member_id);
-        grants::save(scope, KEY, &hex::encode(&issue.key), &grant);
-    }
+    let grant = match (
+        &caller.member,
+        grants::find(scope, ADDRESS, &issue.member_id),
+    ) {
+        (Some(helper), _) => Grant::by_member(site_id, &helper.id, Permission::Invite),
+        // The link has gone to an address for which only staff vouch.
+        (None, Some(address)) => address.and_custodians(vec![caller.node()]),
+        (None, None) => Grant::at(site_id).and_custodians(vec![caller.node()]),
+    };
+    let grant = grant.about(scope, &issue.member_id);
+    grants::save(scope, KEY, &hex::encode(&issue.key), &grant);
 }
 
 pub(in crate::club) fn end(scope: &mut Scope<'_>, kind: &str, id: &str) {

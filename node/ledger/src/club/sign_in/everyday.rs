@@ -13,7 +13,7 @@ use crate::core::caller::{Caller, has_role};
 use crate::core::money::SATS_MAX;
 use crate::core::refuse::{denied, ensure, exhausted, invalid, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
 use crate::identity::members::limits::PerDay;
 use crate::identity::persons::{self, custodians};
@@ -48,9 +48,7 @@ fn require_belonging(
 
 /// Whether a former member has given up even their role as the club's guest.
 fn has_gone(view: &View<'_>, member_id: &MemberId, site_id: &SiteId) -> bool {
-    view.has(Change::AuthorityEnds)
-        && club_records::membership(view.state, member_id)
-            .is_ok_and(|one| one.standing().has_ended())
+    club_records::membership(view.state, member_id).is_ok_and(|one| one.standing().has_ended())
         && rights::roles(view.state, member_id, site_id).is_empty()
 }
 

@@ -15,7 +15,7 @@ use super::{CLOCK_MS_MAX, drop_oldest, is_fresh, save, signing_in};
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, invalid, precond, unauth};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key, tables};
 use crate::identity::persons::custodians;
 use crate::identity::{members, nodes};
@@ -171,16 +171,13 @@ impl Action for PasskeySignIn {
                 one.kind() == KeyKind::Passkey && one.credential_id == self.credential_id
             })
             .ok_or_else(passkey::unknown)?;
-        let used = match view.has(Change::PasskeyChecks) {
-            true => verified(
-                &keys[at],
-                &cluster,
-                &expected_origin(view, caller, self),
-                self,
-            ),
-            false => legacy_verified(&keys[at], &cluster, self),
-        };
-        let used = used.ok_or_else(passkey::unknown)?;
+        let used = verified(
+            &keys[at],
+            &cluster,
+            &expected_origin(view, caller, self),
+            self,
+        )
+        .ok_or_else(passkey::unknown)?;
         let last_ms = members::sign_in_state(state, &self.member_id).passkey_ms;
         ensure(
             is_fresh(view, self.requested_ms, last_ms, CLOCK_MS_MAX),
@@ -220,16 +217,4 @@ impl Action for PasskeySignIn {
             }
         })
     }
-}
-
-/// Checks neither the origin nor the counter, and needs the client data in the usual order.
-fn legacy_verified(stored: &MemberKey, cluster: &[u8], it: &PasskeySignIn) -> Option<MemberKey> {
-    const FLAGS_AT: usize = 32;
-    const PRESENT_AND_VERIFIED: u8 = 0b101;
-    let challenge = challenge(cluster, it);
-    let start = format!(r#"{{"type":"webauthn.get","challenge":"{challenge}""#);
-    let is_right = it.client_data.starts_with(start.as_bytes())
-        && it.authenticator_data.get(FLAGS_AT)? & PRESENT_AND_VERIFIED == PRESENT_AND_VERIFIED
-        && has_signed(stored, it);
-    is_right.then(|| stored.clone())
 }

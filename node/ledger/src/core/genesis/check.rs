@@ -56,7 +56,7 @@ impl<'g> Unique<'g> {
 pub(super) fn check(genesis: &Genesis) -> Result<(), Vec<Refusal>> {
     let mut problems = Problems::default();
     problems.take(ids::text("name", &genesis.name));
-    if !address::is_left_out(genesis) {
+    if genesis.has_wallet() {
         problems.take(ids::bytes32(
             "chain_genesis_hash",
             &genesis.chain_genesis_hash,

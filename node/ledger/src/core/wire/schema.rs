@@ -1,7 +1,7 @@
 //! Which fields each protocol version knows.
 //!
-//! Each `version-N.txt` lists what version N added, and never changes after its release. It has
-//! three kinds of lines, which the tests in `tests/ledger/frozen/` compare with the `.proto` files:
+//! The oldest `version-N.txt` lists all that its version knows, and the next one what its version
+//! adds. Neither changes after its release. They have three kinds of lines, which the tests in `tests/ledger/frozen/` compare with the `.proto` files:
 //!
 //! | line | example |
 //! | --- | --- |
@@ -12,13 +12,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
-/// What each protocol version added, by its number.
-const VERSIONS: [&str; 5] = [
-    include_str!("version-0.txt"),
-    include_str!("version-1.txt"),
-    include_str!("version-2.txt"),
-    include_str!("version-3.txt"),
-    include_str!("version-4.txt"),
+/// The tables, each with the first version that it applies to.
+const VERSIONS: [(u32, &str); 2] = [
+    (0, include_str!("version-3.txt")),
+    (4, include_str!("version-4.txt")),
 ];
 
 pub(super) static SCHEMA: LazyLock<Schema> = LazyLock::new(Schema::parse);
@@ -31,7 +28,6 @@ pub(super) struct Schema {
 
 /// The fields of one message, in all versions.
 pub(super) struct Layout {
-    pub(super) name: &'static str,
     fields: Vec<Field>,
 }
 
@@ -39,8 +35,6 @@ pub(super) struct Field {
     number: u32,
     /// The protocol version that added it.
     since: u32,
-    /// What a refusal calls it. For a member of a `oneof`, that is the name of the `oneof`.
-    pub(super) name: &'static str,
     pub(super) kind: Kind,
 }
 
@@ -66,10 +60,7 @@ impl Layout {
 impl Schema {
     /// The message with this name. One that has no lines has no fields.
     pub(super) fn named(&self, name: &str) -> &Layout {
-        static EMPTY: Layout = Layout {
-            name: "",
-            fields: Vec::new(),
-        };
+        static EMPTY: Layout = Layout { fields: Vec::new() };
         self.positions.get(name).map_or(&EMPTY, |at| self.at(*at))
     }
 
@@ -85,12 +76,12 @@ impl Schema {
         let values = lines().filter(|(_, words)| words.len() == 3);
         let enums: BTreeSet<&str> = values.map(|(_, words)| words[0]).collect();
         for (since, words) in lines() {
-            let (message, number, name, label, of_type) = match words[..] {
+            let (message, number, label, of_type) = match words[..] {
                 ["action", ..] | [_, _, _] => continue,
-                [message, number, name, of_type] | [message, number, _, of_type, "of", name] => {
-                    (message, number, name, "", of_type)
+                [message, number, _, of_type] | [message, number, _, of_type, "of", _] => {
+                    (message, number, "", of_type)
                 }
-                [message, number, name, label, of_type] => (message, number, name, label, of_type),
+                [message, number, _, label, of_type] => (message, number, label, of_type),
                 _ => panic!("not a line of the payload schema: {words:?}"),
             };
             let is_varint = enums.contains(of_type)
@@ -110,7 +101,6 @@ impl Schema {
             schema.layouts[position].fields.push(Field {
                 number,
                 since,
-                name,
                 kind,
             });
         }
@@ -125,7 +115,7 @@ impl Schema {
         );
         *self.positions.entry(name).or_insert_with(|| {
             let fields = Vec::new();
-            self.layouts.push(Layout { name, fields });
+            self.layouts.push(Layout { fields });
             self.layouts.len() - 1
         })
     }
@@ -133,7 +123,7 @@ impl Schema {
 
 /// The words of each line, with the version that added it.
 fn lines() -> impl Iterator<Item = (u32, Vec<&'static str>)> {
-    (0..).zip(VERSIONS).flat_map(|(version, text)| {
+    VERSIONS.into_iter().flat_map(|(version, text)| {
         text.lines()
             .map(move |line| (version, line.split(' ').collect()))
     })

@@ -5,7 +5,7 @@ use dctrl_proto::v1::{OpenDecision, ProposalState};
 use super::open;
 use super::operators::Operators;
 use crate::core::feature::Feature;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::identity::grants::{self, RECOVERY};
 
 pub(crate) static FEATURE: Feature = Feature {
@@ -38,9 +38,6 @@ pub(super) fn review(
     mut open: OpenDecision,
     operators: &Operators,
 ) -> Option<OpenDecision> {
-    if !scope.has(Change::AuthorityEnds) {
-        return Some(open);
-    }
     if !is_due(scope, &open) && grants::has_ended(scope, RECOVERY, &open.id) {
         close_request(scope, open);
         return None;

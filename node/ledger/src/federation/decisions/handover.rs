@@ -7,7 +7,7 @@ use dctrl_proto::v1::{Machine, MemberId, Refusal, Site, SiteId, SiteOwner};
 
 use crate::club::contracts::{decided, reach};
 use crate::core::refuse::{ensure, invalid, precond};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::sites::{self, people, rights};
 use crate::identity::{machine_records, members, responsibility};
@@ -46,9 +46,6 @@ pub(super) fn check(view: &View<'_>, owner: &SiteOwner) -> Result<(), Refusal> {
 
 /// Even a majority may not move a site or machine out from under a signed contract.
 fn require_contracts_kept(view: &View<'_>, owner: &SiteOwner) -> Result<(), Refusal> {
-    if !view.has(Change::ContractsBindBelow) {
-        return Ok(());
-    }
     let machines = owner
         .machine_ids
         .iter()
@@ -101,17 +98,12 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, owner: &SiteOwner) {
         let site = owner.site_id.clone();
         machines::save(scope, Machine { site, ..machine });
     }
-    if scope.has(Change::NoBlocking) {
-        quotas::pass_on(scope, owner);
-    }
+    quotas::pass_on(scope, owner);
 }
 
 /// Makes the only remaining operator responsible for those of a former operator's sites that they
 /// run. Everybody there keeps their roles.
 pub(super) fn to_last_operator(scope: &mut Scope<'_>, former_id: &MemberId) {
-    if !scope.has(Change::Succession) {
-        return;
-    }
     let [last] = &members::operators(scope)[..] else {
         return;
     };

@@ -4,7 +4,7 @@ use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{MemberId, OpenDecision};
 
 use crate::StateRead;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::votes;
 use crate::federation::servers::succession;
 use crate::identity::members;
@@ -24,10 +24,7 @@ impl Operators {
 
     /// Those who decide this. Shortly after a takeover, that may leave one of them out.
     pub(super) fn deciding(&self, scope: &Scope<'_>, open: &OpenDecision) -> Self {
-        let absent = scope
-            .has(Change::Succession)
-            .then(|| succession::absent_for(scope, super::open::of(open), scope.time_ms()))
-            .flatten();
+        let absent = succession::absent_for(scope, super::open::of(open), scope.time_ms());
         Self(
             self.0
                 .iter()

@@ -5,7 +5,7 @@ use dctrl_proto::v1::{MemberId, MemberRelease, MemberStatus, Refusal, SiteId, Si
 use crate::StateRead;
 use crate::club::{clubs, fobs};
 use crate::core::refuse::{ensure, invalid};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::members::{self, suspension};
 use crate::identity::sites::{self, people};
@@ -23,7 +23,7 @@ enum Reach<'a> {
 impl<'a> Reach<'a> {
     fn of(view: &View<'_>, release: &'a MemberRelease) -> Self {
         let (state, id, site_id) = (view.state, &release.member_id, &release.site_id);
-        if !view.has(Change::AuthorityEnds) || !responsibility::is_enforced(view) {
+        if !responsibility::is_enforced(view) {
             return Self::Site(site_id);
         }
         let operator_id = responsibility::for_site(state, site_id);
@@ -79,12 +79,10 @@ pub(super) fn check(view: &View<'_>, release: &MemberRelease) -> Result<(), Refu
             message,
         )
     })?;
-    if view.has(Change::NoBlocking) {
-        // A role that ends makes room for the one at the new home.
-        let (reach, rows) = (Reach::of(view, release), people::of(state, member_id));
-        if rows.iter().any(|row| reach.has(state, &row.site_id)) {
-            return Ok(());
-        }
+    // A role that ends makes room for the one at the new home.
+    let (reach, rows) = (Reach::of(view, release), people::of(state, member_id));
+    if rows.iter().any(|row| reach.has(state, &row.site_id)) {
+        return Ok(());
     }
     people::require_fit(
         state,
@@ -106,9 +104,7 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, release: &MemberRelease) {
     if suspension::holds_at(scope, id, site_id) || is_old_suspension {
         suspension::lift(scope, id);
     }
-    if scope.has(Change::AuthorityEnds) {
-        return_sites(scope, id, &reach);
-    }
+    return_sites(scope, id, &reach);
     // A member can give up their home while the release waits. That must not waive their invoices there.
     let waived = if release.home_site_id.is_empty() {
         &Reach::Site(site_id)

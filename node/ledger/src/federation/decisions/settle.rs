@@ -7,12 +7,12 @@ use super::operators::Operators;
 use super::{effect, keys};
 use crate::core::clock;
 use crate::core::money::DAY_MS;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::identity::members::limits;
 
 /// Reviews open decisions, oldest first. Each sees the effects of those before it.
 pub(super) fn settle(scope: &mut Scope<'_>) {
-    if scope.has(Change::PromptDecisions) && !has_news(scope) {
+    if !has_news(scope) {
         return;
     }
     loop {
@@ -30,9 +30,8 @@ pub(super) fn settle(scope: &mut Scope<'_>) {
                 review(scope, open, &mut operators);
             }
         }
-        // If the operators have changed, an older decision may now have a majority. Before protocol
-        // version 2, that was only noticed in the next block.
-        if !scope.has(Change::PromptDecisions) || operators == first {
+        // If the operators have changed, an older decision may now have a majority.
+        if operators == first {
             return;
         }
     }

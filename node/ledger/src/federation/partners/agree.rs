@@ -8,7 +8,7 @@ use dctrl_proto::v1::{
 use super::{all, find, money, save};
 use crate::core::money::SATS_MAX;
 use crate::core::refuse::{ensure, exhausted, exists, invalid, precond};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::{foreign_members, members};
 
@@ -142,7 +142,7 @@ pub(crate) fn carry_out(scope: &mut Scope<'_>, agree: &PartnerAgree) {
         [only] => Some(only.key),
         _ => None,
     };
-    let voter = sole_voter(&card).filter(|_| scope.has(Change::CatchingUp));
+    let voter = sole_voter(&card);
     let may_go_back = |known: &PartnerCard| voter.is_some() && sole_voter(known) == voter;
     match partner.card.take() {
         // An old card brings no nodes back that have gone.

@@ -23,7 +23,7 @@ use super::{guests, messages, money};
 use crate::StateRead;
 use crate::core::keys::text;
 use crate::core::money::DAY_MS;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 
 /// By partner.
@@ -100,7 +100,7 @@ pub fn can_catch_up(state: &dyn StateRead, partner: &Partner) -> bool {
 
 /// While this side catches up, it sends no money and makes no statement.
 pub(super) fn is_running(scope: &Scope<'_>, partner: &Partner) -> bool {
-    scope.has(Change::CatchingUp) && Progress::of(scope, partner).ours.is_some()
+    Progress::of(scope, partner).ours.is_some()
 }
 
 pub(crate) fn recovered(scope: &mut Scope<'_>, recovery: &Recovery) {
@@ -131,9 +131,6 @@ pub(crate) fn recovered(scope: &mut Scope<'_>, recovery: &Recovery) {
 
 /// Adds a request or its answer to what the partner is shown.
 pub(super) fn complete(scope: &Scope<'_>, partner: &Partner, dispatch: &mut Dispatch) {
-    if !scope.has(Change::CatchingUp) {
-        return;
-    }
     let progress = Progress::of(scope, partner);
     (dispatch.keeps_history, dispatch.request) = (true, progress.ours);
     dispatch.history = progress
@@ -164,9 +161,6 @@ pub(super) fn take(
     dispatch: &Dispatch,
     source: &BlockHeader,
 ) -> bool {
-    if !scope.has(Change::CatchingUp) {
-        return true;
-    }
     let before = Progress::of(scope, partner);
     let mut progress = before.clone();
     progress.keeps_history |= dispatch.keeps_history;

@@ -17,7 +17,7 @@ use crate::core::caller::{Principal, drop_key};
 use crate::core::deadlines::Queue;
 use crate::core::money::{DAY_MS, HOUR_MS, SATS_MAX};
 use crate::core::refuse::{denied, ensure};
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::{former_keys, ids, public_key, tables};
 use crate::identity::invitations::{self, issue};
 use crate::identity::sites::{self, people};
@@ -251,7 +251,7 @@ pub(super) fn review(scope: &mut Scope<'_>, partner: &mut Partner, mut guest: Gu
     if reported.ended {
         money::send_back(scope, partner, &guest.member_id, &reported.member_id);
     }
-    let leaving = match reported.ended && scope.has(Change::FinalMoney) {
+    let leaving = match reported.ended {
         true => own.min(super::visits::portable_sats(scope, &guest.member_id)),
         false => own,
     };
@@ -308,12 +308,4 @@ pub(super) fn called_back(scope: &mut Scope<'_>, partner: &mut Partner, call: &P
     };
     (guest.call, guest.rest_until_ms) = (0, scope.time_ms() + rest_ms);
     review(scope, partner, guest);
-}
-
-/// Before there were [`rounds`](super::rounds), all visits ended in the same block as the contract.
-pub(super) fn legacy_end_all(scope: &mut Scope<'_>, partner: &mut Partner) {
-    partner.guests = 0;
-    for guest in all(scope, &partner.id) {
-        end(scope, partner, guest);
-    }
 }

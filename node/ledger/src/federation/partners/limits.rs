@@ -7,7 +7,7 @@ use crate::StateRead;
 use crate::core::keys::text;
 use crate::core::money::HOUR_MS;
 use crate::core::refuse::{ensure, exhausted};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::spent::Cap;
 use crate::core::tables;
 use crate::identity::members::{self, limits::PerDay};
@@ -37,13 +37,12 @@ pub(crate) fn charged_to(state: &dyn StateRead, member_id: &MemberId) -> Option<
 
 /// Refuses a delivery once the partner has used up this hour. Its nodes try again by themselves.
 pub(super) fn require_delivery(view: &View<'_>, partner: &Partner) -> Result<(), Refusal> {
-    let has_room = !view.has(Change::BoundedWork)
-        || MESSAGES.allows(
-            view.state,
-            &text(DELIVERED, &partner.id),
-            view.time_ms,
-            Sats(1),
-        );
+    let has_room = MESSAGES.allows(
+        view.state,
+        &text(DELIVERED, &partner.id),
+        view.time_ms,
+        Sats(1),
+    );
     ensure(has_room, || {
         let message = "This partner has sent too many messages. Deliver the rest in the next hour.";
         exhausted("partner.busy", message)
@@ -52,9 +51,7 @@ pub(super) fn require_delivery(view: &View<'_>, partner: &Partner) -> Result<(),
 
 /// Counts a delivery's messages. One without any counts as one.
 pub(super) fn count_delivery(scope: &mut Scope<'_>, partner: &Partner, messages: u64) {
-    if scope.has(Change::BoundedWork) {
-        MESSAGES.add(scope, text(DELIVERED, &partner.id), Sats(messages.max(1)));
-    }
+    MESSAGES.add(scope, text(DELIVERED, &partner.id), Sats(messages.max(1)));
 }
 
 fn visits_of(member_id: &MemberId) -> PerDay {
@@ -79,9 +76,6 @@ pub(super) fn require_visit(
     partner_id: &str,
     member_id: &MemberId,
 ) -> Result<(), Refusal> {
-    if !view.has(Change::NoBlocking) {
-        return Ok(());
-    }
     ensure(visits_of(member_id).allows(view), || {
         let message = format!("You can begin {VISITS_PER_DAY} visits a day. Try again tomorrow.");
         exhausted("visit.count", message)
@@ -97,10 +91,8 @@ pub(super) fn require_visit(
 
 /// Counts a visit that is about to begin.
 pub(super) fn count_visit(scope: &mut Scope<'_>, partner_id: &str, member_id: &MemberId) {
-    if scope.has(Change::NoBlocking) {
-        visits_of(member_id).count(scope);
-        if let Some((key, count)) = visitors(scope, partner_id, member_id) {
-            scope.put(key, &(count + 1));
-        }
+    visits_of(member_id).count(scope);
+    if let Some((key, count)) = visitors(scope, partner_id, member_id) {
+        scope.put(key, &(count + 1));
     }
 }

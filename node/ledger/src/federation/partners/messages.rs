@@ -9,7 +9,7 @@ use super::keys;
 use crate::StateRead;
 
 use crate::core::refuse::{ensure, unavailable};
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 
 /// With their proof they fit into one action.
@@ -55,9 +55,7 @@ pub(super) fn acknowledge(scope: &mut Scope<'_>, partner: &mut Partner, through:
         partner.acknowledged += 1;
         partner.waiting_since_ms = scope.time_ms();
         let key = keys::message(&partner.id, partner.acknowledged);
-        if scope.has(Change::CatchingUp)
-            && let Some(message) = tables::read(scope, &key)
-        {
+        if let Some(message) = tables::read(scope, &key) {
             catch_up::remember(scope, partner, Direction::Written, message);
         }
         scope.delete(key);

@@ -13,7 +13,7 @@ use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::deadlines::Queue;
 use crate::core::money::SATS_MAX;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::identity::foreign_members;
 use crate::money::books::{self, balance_sats};
@@ -59,9 +59,7 @@ pub(super) fn held_sats(state: &dyn StateRead, partner: &Partner, member_id: &Me
 pub(super) fn payable(view: &View<'_>, partner: &Partner) -> (String, Sats) {
     let name = account(DUE_TO, partner);
     let mut sats = balance_sats(view.state, &name).unsigned_abs();
-    if view.has(Change::CatchingUp) {
-        sats = sats.min((-net_sats(view.state, partner)).positive_part());
-    }
+    sats = sats.min((-net_sats(view.state, partner)).positive_part());
     (name, sats)
 }
 
@@ -304,12 +302,9 @@ pub(super) fn square(scope: &mut Scope<'_>, partner: &mut Partner) {
         account(DUE_TO, partner),
         account(DUE_FROM, partner),
     );
-    if scope.has(Change::Reversals) {
-        let owed =
-            prepaid_balance::debt_sats(scope, &tab).min(balance_sats(scope, &to).unsigned_abs());
-        if owed > Sats::ZERO {
-            prepaid_balance::give(scope, &partner.id, "set off", &to, &tab, owed);
-        }
+    let owed = prepaid_balance::debt_sats(scope, &tab).min(balance_sats(scope, &to).unsigned_abs());
+    if owed > Sats::ZERO {
+        prepaid_balance::give(scope, &partner.id, "set off", &to, &tab, owed);
     }
     let paid = prepaid_balance::own_sats(scope, &tab);
     let paid = provisional::final_part(&scope.view(), &tab.credit(), paid);

@@ -7,7 +7,6 @@ use dctrl_proto::v1::{Dispatch, Partner, PartnerDeliver, Refusal, RowProof};
 
 use crate::StateRead;
 use crate::core::refuse::{ensure, not_found, unauth};
-use crate::core::scope::Change;
 use crate::core::{tables, wire};
 use crate::identity::nodes::consensus;
 
@@ -117,10 +116,8 @@ pub(super) fn prove(
                 .take(super::messages::AT_ONCE_MAX)
                 .any(|one| one.number == partner.read + 1);
         let is_news = has_letter || dispatch.read.min(partner.written) > partner.acknowledged;
-        let catching_up = Change::CatchingUp
-            .is_in(protocol_version)
-            .then(|| super::catch_up::has_news(state, &partner, &dispatch, &header));
-        ensure(catching_up.flatten().unwrap_or(is_news), || {
+        let catching_up = super::catch_up::has_news(state, &partner, &dispatch, &header);
+        ensure(catching_up.unwrap_or(is_news), || {
             unauth("origin.replay", "This was delivered before.")
         })?;
         Ok((dispatch, header))

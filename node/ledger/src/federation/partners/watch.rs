@@ -8,7 +8,7 @@ use dctrl_proto::v1::{MemberId, Partner, PartnerOffer, Sats};
 
 use super::{all, calls, guests, keys, messages, money, rounds, save, visits};
 use crate::core::deadlines::Queue;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::{club_records, foreign_members, members};
 use crate::money::{books, provisional, tabs};
@@ -57,9 +57,6 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
         let before = earlier(scope, &partner);
         money::square(scope, &mut partner);
         offer(scope, &mut partner);
-        if !scope.has(Change::BoundedWork) {
-            legacy_end(scope, &before, &mut partner);
-        }
         for id in touched(scope) {
             if let Some(visit) = visits::find(scope, &partner.id, &id) {
                 visits::review(scope, &mut partner, visit);
@@ -70,11 +67,7 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
             }
         }
         probe(scope, &mut partner);
-        if scope.has(Change::BoundedWork) {
-            needs_round |= rounds::request(scope, &before, &partner);
-        } else {
-            legacy_reseat(scope, &before, &partner);
-        }
+        needs_round |= rounds::request(scope, &before, &partner);
         finish(scope, &before, partner);
     }
     // This has to come before the doors conclude the block, since their lists follow the roles.
@@ -135,25 +128,4 @@ fn probe(scope: &mut Scope<'_>, partner: &mut Partner) {
         &partner.id,
         times.filter(|at_ms| has_guests && *at_ms > now_ms).min(),
     );
-}
-
-/// Before [`Change::BoundedWork`], one block ended all visits in both directions.
-fn legacy_end(scope: &mut Scope<'_>, before: &Partner, partner: &mut Partner) {
-    if before.is_in_force() && !partner.is_in_force() {
-        for visit in visits::all(scope, &partner.id) {
-            visits::review(scope, partner, visit);
-        }
-    }
-    if partner.guests > 0 && !partner.is_in_force() {
-        guests::legacy_end_all(scope, partner);
-    }
-}
-
-/// Before [`Change::BoundedWork`], one block changed the roles of all guests.
-fn legacy_reseat(scope: &mut Scope<'_>, before: &Partner, partner: &Partner) {
-    if (before.welcomes, &before.site_ids) != (partner.welcomes, &partner.site_ids) {
-        for guest in guests::all(scope, &partner.id) {
-            guests::seat(scope, partner, &guest);
-        }
-    }
 }

@@ -11,7 +11,7 @@ use prost::Message;
 
 use crate::StateRead;
 use crate::core::money::DAY_MS;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::nodes::{self, server_keys};
 use crate::identity::sites::{people, rights};
@@ -97,9 +97,7 @@ pub(crate) fn absent_for(
 
 /// An operator has shown that they can still sign.
 pub(crate) fn note_presence(scope: &mut Scope<'_>, id: &MemberId) {
-    if scope.has(Change::Succession)
-        && tables::read::<Absence>(scope, ABSENT).is_some_and(|it| it.member_id == id.as_str())
-    {
+    if tables::read::<Absence>(scope, ABSENT).is_some_and(|it| it.member_id == id.as_str()) {
         scope.delete(ABSENT.to_vec());
     }
 }

@@ -1,15 +1,15 @@
 //! Limits what a side chain stores per day, since it runs on other operators' nodes too.
 //!
 //! The counters are in the side chain's own state. It cannot see an upgrade of the main chain, so
-//! only one that was founded under [`Change::BoundedWork`] has them.
+//! one that was founded before [`SIDE_CHAIN_LIMITS`] has none.
 
 use dctrl_proto::v1::{MachineId, Refusal, SideChain};
 use prost::Message;
 
 use crate::core::keys::text;
 use crate::core::money::DAY_MS;
+use crate::core::protocol_version::SIDE_CHAIN_LIMITS;
 use crate::core::refuse::{ensure, exhausted};
-use crate::core::scope::Change;
 use crate::core::tables;
 use crate::{Overlay, StateRead};
 
@@ -52,7 +52,7 @@ impl DailyQuota {
     fn new(chain: &SideChain, limits: &[(&str, u64)]) -> Self {
         let limits = limits
             .iter()
-            .filter(|_| Change::BoundedWork.is_in(chain.rules));
+            .filter(|_| SIDE_CHAIN_LIMITS.is_in(chain.rules));
         Self(limits.map(|(id, max)| (text(COUNTS, id), *max)).collect())
     }
 

@@ -16,8 +16,8 @@ use prost::Message;
 use super::quota::DailyQuota;
 use crate::core::keys::text;
 use crate::core::money::DAY_MS;
+use crate::core::protocol_version::SIDE_CHAIN_LIMITS;
 use crate::core::refuse::{denied, ensure, invalid, precond, unauth};
-use crate::core::scope::Change;
 use crate::core::votes::Federation;
 use crate::core::{budget, digest, ids, signatures, tables};
 use crate::identity::nodes;
@@ -172,7 +172,7 @@ fn is_news(
 pub fn apply(chain: &SideChain, state: &dyn StateRead, block: &BlockInput<'_>) -> Applied {
     let (mut state, mut outputs) = (Overlay::new(state), Vec::new());
     // Machines and nodes submit again what a block has left out.
-    let examined = if Change::BoundedWork.is_in(chain.rules) {
+    let examined = if SIDE_CHAIN_LIMITS.is_in(chain.rules) {
         budget::examined(block.transactions)
     } else {
         block.transactions.len()
@@ -200,6 +200,7 @@ pub fn apply(chain: &SideChain, state: &dyn StateRead, block: &BlockInput<'_>) -
         receipts: Vec::new(),
         deferred: Vec::new(),
         work: 0,
+        underdeclared: Vec::new(),
         next_roster: None,
         state_digest,
         next_deadline_ms: None,

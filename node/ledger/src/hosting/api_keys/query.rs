@@ -10,7 +10,6 @@ use super::{BY_CREDENTIAL, BY_SITE, CHANGED, KEYS, REPORT_EVERY_MS, grant_id, re
 use crate::StateRead;
 use crate::core::audience::{self, Reader};
 use crate::core::refuse::{denied, ensure, unauth};
-use crate::core::scope::Change;
 use crate::core::tables;
 use crate::identity::grants::{self, API_KEY};
 use crate::identity::sites::{self, rights};
@@ -35,8 +34,7 @@ fn note_use(state: &dyn StateRead, key: &ApiKey, now_ms: u64) {
 }
 
 fn with_credential(state: &dyn StateRead, bytes: &[u8]) -> Option<ApiKey> {
-    let has_keys = Change::AuthorityEnds.is_in(tables::meta(state).rules);
-    has_keys.then(|| BY_CREDENTIAL.rows(state, &hex::encode(bytes)).pop())?
+    BY_CREDENTIAL.rows(state, &hex::encode(bytes)).pop()
 }
 
 fn revoked() -> Refusal {

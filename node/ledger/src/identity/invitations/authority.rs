@@ -4,7 +4,7 @@ use dctrl_proto::v1::{Invitation, IssuedInvitation, MemberId, Refusal, Standing}
 
 use crate::core::migration::Migration;
 use crate::core::refuse::{denied, ensure};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::identity::grants::{self, Grant, INVITATION};
 use crate::identity::invitations::{self, issue};
@@ -18,11 +18,7 @@ pub(crate) static EXISTING: Migration = Migration {
 
 /// Keeps a grant for as long as an invitation is open.
 pub(super) fn follow(scope: &mut Scope<'_>, issued: &IssuedInvitation) {
-    let Some(it) = issued
-        .invitation
-        .as_ref()
-        .filter(|_| scope.has(Change::AuthorityEnds))
-    else {
+    let Some(it) = issued.invitation.as_ref() else {
         return;
     };
     // A partner's guest gets such a link before their record is saved. It ends with their visit.
@@ -51,8 +47,7 @@ pub(super) fn require_unbanned(
     invitation: &Invitation,
     id: &MemberId,
 ) -> Result<(), Refusal> {
-    let is_banned = view.has(Change::AuthorityEnds)
-        && invitation.roles != ["guest"]
+    let is_banned = invitation.roles != ["guest"]
         && sites::lineage(view.state, &invitation.site_id).any(|site| {
             club_records::present_or_former(view.state, id, &site.id)
                 .is_some_and(|one| one.standing() == Standing::Banned)

@@ -6,7 +6,7 @@ use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::caller::{Principal, drop_key, hold_key};
 use crate::core::refuse::{ensure, exhausted, exists};
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::{former_keys, tables};
 use crate::identity::grants;
 use crate::identity::members::{find, keys, records};
@@ -70,10 +70,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, member: Member) {
 
 /// The record has no date for the main key, but receipts from before that date must stay hidden.
 fn note_main_key(scope: &mut Scope<'_>, before: &Member, key: &[u8]) {
-    if scope.has(Change::KeysStayWithOwner)
-        && before.key != key
-        && former_keys::has_receipts(scope, key)
-    {
+    if before.key != key && former_keys::has_receipts(scope, key) {
         let further = before.keys.iter().find(|one| one.key == key);
         let since_ms = further.map_or(scope.time_ms(), |one| one.since_ms);
         scope.put(keys::main_key_since(key), &since_ms);

@@ -6,7 +6,7 @@ use dctrl_proto::v1::{MemberId, Refusal, Sats, SpendingFreeze};
 use crate::core::caller::Caller;
 use crate::core::money::HOUR_MS;
 use crate::core::refuse::{denied, ensure, exhausted};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::spent::Cap;
 use crate::identity::members::{self, keys};
 
@@ -55,9 +55,6 @@ pub(crate) fn require_undisputed(view: &View<'_>, member: &MemberId) -> Result<(
 
 /// The member's freeze, if one is in force.
 pub(crate) fn freeze(view: &View<'_>, member_id: &MemberId) -> Option<SpendingFreeze> {
-    if !view.has(Change::SpendingFreeze) {
-        return None;
-    }
     members::sign_in_state(view.state, member_id)
         .freeze_at(view.time_ms)
         .cloned()

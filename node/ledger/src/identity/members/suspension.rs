@@ -7,7 +7,7 @@ use dctrl_proto::v1::{Member, MemberId, MemberStatus, SiteId};
 
 use crate::StateRead;
 use crate::core::keys::{SUSPENDED_BY, text};
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::members::{self, keys};
 use crate::identity::responsibility;
@@ -62,7 +62,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, member: Member, origin: Origin) {
     );
     scope.delete_if_present(local.clone());
     scope.delete_if_present(decided.clone());
-    if member.status() != MemberStatus::Active && scope.has(Change::LocalSuspensions) {
+    if member.status() != MemberStatus::Active {
         match origin {
             Origin::Home(operator_id) => scope.put(local, &operator_id.to_string()),
             Origin::Decision => scope.put_bytes(decided, &[]),

@@ -50,16 +50,17 @@ fn history_is_approved(state: &dyn StateRead, meta: &LedgerMeta, found: &mut Fin
         let (before, after) = (&pair[0], &pair[1]);
         let number = after.number;
         let mut nodes: Vec<RosterNode> = before.all().cloned().collect();
-        let version = protocol_version::at(state, after.since_height - 1);
+        let has_standbys = protocol_version::STANDBYS.was_at(state, after.since_height - 1);
         for made in &after.changes {
-            found.expect(is_approved(before, made), || {
-                format!("A change in roster {number} had too few approvals.")
-            });
-            if made.rules > 0 {
+            found.expect(
+                is_approved(before, made) || is_switch(state, after, made),
+                || format!("A change in roster {number} had too few approvals."),
+            );
+            if made.rules > 0 && made.recovery.is_none() {
                 continue;
             }
             let seat = u32::try_from(next_seat).unwrap_or(u32::MAX);
-            match carried_out(&nodes, made, seat, version) {
+            match carried_out(&nodes, made, seat, has_standbys) {
                 Ok(next) => nodes = next,
                 Err(refusal) => found.expect(false, || {
                     format!("A change in roster {number} does not fit: {refusal}.")
@@ -94,17 +95,18 @@ fn carried_out(
     nodes: &[RosterNode],
     made: &RosterChange,
     seat: u32,
-    version: u32,
+    has_standbys: bool,
 ) -> Result<Vec<RosterNode>, Refusal> {
     match &made.recovery {
         Some(recovery) => Ok(change::recovered(nodes, recovery).unwrap_or_default()),
         None if !made.promoted.is_empty() => Ok(standbys::promote(nodes, &made.promoted)),
-        None => nodes::applied_to(
-            nodes,
-            &made.change.clone().unwrap_or_default(),
-            seat,
-            version,
-        ),
+        None => {
+            let change = made.change.clone().unwrap_or_default();
+            let mut next = nodes::applied_to(nodes, &change, seat)?;
+            next.iter_mut()
+                .for_each(|one| one.is_standby &= has_standbys);
+            Ok(next)
+        }
     }
 }
 
@@ -116,8 +118,22 @@ fn assert_approved(state: &dyn StateRead, roster: &NodeRoster) {
     let before: NodeRoster =
         tables::read(state, &keys::roster(number)).expect("every roster is kept");
     for made in &roster.changes {
-        assert!(is_approved(&before, made), "{made:?} was not approved");
+        assert!(
+            is_approved(&before, made) || is_switch(state, roster, made),
+            "{made:?} was not approved"
+        );
     }
+}
+
+/// Whether a change is that of a switch block, which proves itself by its certificate. Unlike an
+/// approved upgrade, it has raised the version in the block that made the roster.
+fn is_switch(state: &dyn StateRead, roster: &NodeRoster, made: &RosterChange) -> bool {
+    let at = |back| protocol_version::at(state, roster.since_height.saturating_sub(back));
+    let only_version = RosterChange {
+        rules: made.rules,
+        ..RosterChange::default()
+    };
+    *made == only_version && at(1) == made.rules && at(2) < made.rules
 }
 
 /// Whether a change was approved by a quorum of the previous roster, or by the node that left.

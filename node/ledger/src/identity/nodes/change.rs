@@ -1,12 +1,11 @@
 //! Applies a change to a list of nodes, without reading the state.
 
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::roster::VOTERS_MIN;
 use dctrl_proto::v1::node_change::Kind;
 use dctrl_proto::v1::{NodeChange, NodeReincarnate, Recovery, Refusal, RosterNode};
 
 use super::check::{self, unique};
-use super::{FIRST_INCARNATION, NODES_MAX, position, row, voters};
+use super::{FIRST_INCARNATION, NODES_MAX, position, voters};
 use crate::core::refuse::{ensure, invalid, precond};
 use crate::core::votes::quorum_of;
 
@@ -19,7 +18,6 @@ pub(crate) fn applied_to(
     nodes: &[RosterNode],
     change: &NodeChange,
     free_seat: u32,
-    protocol_version: u32,
 ) -> Result<Vec<RosterNode>, Refusal> {
     let mut next = nodes.to_vec();
     match change.kind.as_ref().ok_or_else(check::missing)? {
@@ -28,7 +26,7 @@ pub(crate) fn applied_to(
             seat: free_seat,
             incarnation: FIRST_INCARNATION,
             instance: 0,
-            is_standby: Change::Standbys.is_in(protocol_version),
+            is_standby: true,
             operator: add.operator.clone(),
         }),
         Kind::Remove(remove) => {
@@ -134,33 +132,14 @@ fn start_anew(one: &mut RosterNode, anew: &NodeReincarnate, free_seat: u32) -> R
 
 /// Refuses a roster in which the remaining nodes alone are not a quorum. It would depend on
 /// untested nodes, and one of those could stop the federation for good.
-pub(crate) fn require_enough(
-    before: &[RosterNode],
-    next: &[RosterNode],
-    force: bool,
-    protocol_version: u32,
-) -> Result<(), Refusal> {
-    let (next, has_standbys) = (voters(next), Change::Standbys.is_in(protocol_version));
+pub(crate) fn require_enough(before: &[RosterNode], next: &[RosterNode]) -> Result<(), Refusal> {
+    let next = voters(next);
     let stays = |one: &&RosterNode| before.iter().any(|old| old.seat == one.seat);
     let stay = next.iter().filter(stays).count();
-    let quorum = quorum_of(next.len());
-    ensure(!has_standbys || stay >= quorum, || {
+    ensure(stay >= quorum_of(next.len()), || {
         precond(
             "node.quorum",
             "A node that has never been seen working would be needed for every block. Add it as a standby first.",
         )
-    })?;
-    ensure(force || stay >= quorum, || {
-        let strangers: Vec<&str> = next
-            .iter()
-            .filter(|one| !stays(one))
-            .map(|one| row(one).name.as_str())
-            .collect();
-        let message = format!(
-            "{quorum} nodes would have to work, and only {stay} of them are known to: \
-             all would stop unless {} does, too. Propose it with force where that is sure.",
-            strangers.join(", ")
-        );
-        precond("node.quorum", message)
     })
 }

@@ -10,12 +10,12 @@ use dctrl_proto::v1::{NodeRoster, RosterNode};
 use crate::StateRead;
 use crate::core::feature::Feature;
 use crate::core::migration::Migration;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::{protocol_version, tables};
 use crate::identity::nodes::{self, keys};
 use crate::identity::persons::custodians;
 
-/// When a node last lost its seat before [`Change::CustodyEnds`].
+/// When a node last lost its seat before [`protocol_version::CUSTODY_ENDS`].
 pub(crate) const LAST_REMOVAL: &[u8] = b"node-last-removal";
 
 pub(crate) static FEATURE: Feature = Feature {
@@ -34,7 +34,7 @@ static EARLIER_REMOVALS: Migration = Migration {
         let before: NodeRoster = tables::decode(key, value);
         if let Some(next) = tables::read::<NodeRoster>(scope, &keys::roster(before.number + 1))
             && gone(&before, &next).next().is_some()
-            && !Change::CustodyEnds.is_in(protocol_version::at(scope, next.since_height - 1))
+            && !protocol_version::CUSTODY_ENDS.was_at(scope, next.since_height - 1)
         {
             scope.put(LAST_REMOVAL.to_vec(), &next.since_ms);
             for name in dismissed(&before, &next) {
@@ -93,7 +93,7 @@ pub(super) fn end_duties(scope: &mut Scope<'_>, before: &NodeRoster, next: &Node
 }
 
 /// The present nodes that may have inherited duties from an earlier node of the same name. There
-/// are none after the upgrade to protocol version 3.
+/// are none once the state has been migrated.
 pub fn reused_node_names(state: &dyn StateRead) -> BTreeSet<String> {
     if EARLIER_REMOVALS.is_done(state) {
         return BTreeSet::new();

@@ -138,7 +138,7 @@ pub(super) fn require_working(
     next: &[RosterNode],
     change: &NodeChange,
 ) -> Result<(), Refusal> {
-    require_enough(before, next, change.force, view.protocol_version)?;
+    require_enough(before, next)?;
     if let Some(Kind::SoleVoter(sole)) = &change.kind {
         standbys::require_fit(view, &before[position(before, &sole.key)?])?;
     }
@@ -164,7 +164,7 @@ pub(crate) fn waits_for(view: &View<'_>, proposal: &NodeProposal) -> String {
     }
     let before = super::everybody(view.state);
     let change = change_of(proposal);
-    let next = applied_to(&before, change, view.next_seat, view.protocol_version);
+    let next = applied_to(&before, change, view.next_seat);
     match next.and_then(|next| require_working(view, &before, &next, change)) {
         Ok(()) => "the next block".to_owned(),
         Err(refusal) => refusal.message,

@@ -46,7 +46,6 @@ struct Draft {
     before: NodeRoster,
     /// Voters and standbys.
     nodes: Vec<RosterNode>,
-    protocol_version: u32,
     next_seat: u32,
     changes: Vec<RosterChange>,
 }
@@ -57,7 +56,6 @@ impl Draft {
         Self {
             nodes: before.all().cloned().collect(),
             before,
-            protocol_version: scope.protocol_version(),
             next_seat: scope.view().next_seat,
             changes: Vec::new(),
         }
@@ -99,6 +97,14 @@ pub(super) fn settle(scope: &mut Scope<'_>) {
     // A recovery has made this block's roster already.
     if scope.next_roster().is_some() {
         return;
+    }
+    if let Some(rules) = scope.switched_to() {
+        let mut draft = Draft::new(scope);
+        draft.changes.push(RosterChange {
+            rules,
+            ..RosterChange::default()
+        });
+        return install(scope, draft);
     }
     let proposals = all(scope);
     let leaving: Vec<(Vec<u8>, NodeLeave)> = pending(scope, keys::NODES_LEAVING);
@@ -173,6 +179,7 @@ pub(super) fn recovered(scope: &mut Scope<'_>, recovery: &Recovery) {
             nodes,
             RosterChange {
                 recovery,
+                rules: scope.switched_to().unwrap_or(0),
                 ..RosterChange::default()
             },
         );
@@ -202,12 +209,7 @@ fn change_disk(draft: &mut Draft, seat: u32, renew: &NodeRenew) {
         kind: Some(Kind::Reincarnate(anew)),
         ..NodeChange::default()
     };
-    let fits = applied_to(
-        &draft.nodes,
-        &change,
-        draft.next_seat,
-        draft.protocol_version,
-    );
+    let fits = applied_to(&draft.nodes, &change, draft.next_seat);
     let nodes = fits.expect("the guard has seen that it fits");
     draft.make(nodes, by_itself(change, seat));
 }
@@ -249,14 +251,8 @@ fn fate(scope: &Scope<'_>, draft: &Draft, proposal: &NodeProposal) -> Fate {
     if approved_by.len() < view.federation.quorum() {
         return Fate::Waits;
     }
-    let fits = require_free(&view, change).and_then(|()| {
-        applied_to(
-            &draft.nodes,
-            change,
-            draft.next_seat,
-            draft.protocol_version,
-        )
-    });
+    let fits = require_free(&view, change)
+        .and_then(|()| applied_to(&draft.nodes, change, draft.next_seat));
     let nodes = match fits {
         Ok(nodes) => nodes,
         Err(refusal) => return Fate::Void(refusal),

@@ -13,8 +13,7 @@ use crate::core::{keys, receipts};
 pub(crate) const AHEAD_MAX: u32 = 4;
 
 /// The highest protocol version that a quorum of the present nodes has approved, if it is new.
-/// Their keys and the number lead to the approvals: no row of its own is needed, which
-/// protocol version 0 could not write.
+/// Their keys and the number lead to the approvals: no row of its own is needed.
 pub(super) fn approved(scope: &Scope<'_>) -> Option<RosterChange> {
     if !scope.counts_upgrades() {
         return None;

@@ -12,7 +12,7 @@ use crate::core::caller::Caller;
 use crate::core::keys::text;
 use crate::core::migration::Migration;
 use crate::core::refuse::{ensure, precond};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::identity::grants::{self, ADDRESS, Grant};
 use crate::identity::{club_records, persons, sites::rights};
@@ -36,19 +36,14 @@ pub(crate) static EXISTING: Migration = Migration {
 
 /// Notes that a club vouches for a member's address, or else that the member does.
 pub(crate) fn record(scope: &mut Scope<'_>, member_id: &MemberId, club: Option<&SiteId>) {
-    if scope.has(Change::AuthorityEnds) {
-        match club {
-            Some(site_id) => scope.put(text(CLUBS, member_id), &site_id.to_string()),
-            None => scope.delete_if_present(text(CLUBS, member_id)),
-        }
+    match club {
+        Some(site_id) => scope.put(text(CLUBS, member_id), &site_id.to_string()),
+        None => scope.delete_if_present(text(CLUBS, member_id)),
     }
 }
 
 /// Notes on whose role the address in a member's next details rests. Call it before storing them.
 pub(crate) fn follow(scope: &mut Scope<'_>, caller: &Caller, id: &MemberId, next: &SealedDetails) {
-    if !scope.has(Change::AuthorityEnds) {
-        return;
-    }
     let signer_id = &caller.signing_member().id;
     if signer_id == id && !caller.is_everyday {
         return grants::forget(scope, ADDRESS, id);
@@ -89,13 +84,10 @@ pub(crate) fn is_vouched(state: &dyn StateRead, member_id: &MemberId) -> bool {
 
 /// Refuses any other address.
 pub(crate) fn require_vouched(view: &View<'_>, member_id: &MemberId) -> Result<(), Refusal> {
-    ensure(
-        !view.has(Change::AuthorityEnds) || is_vouched(view.state, member_id),
-        || {
-            precond(
-                "sign_in.unconfirmed",
-                "Whoever entered this email address can no longer vouch for it. Ask your club to check and save your details.",
-            )
-        },
-    )
+    ensure(is_vouched(view.state, member_id), || {
+        precond(
+            "sign_in.unconfirmed",
+            "Whoever entered this email address can no longer vouch for it. Ask your club to check and save your details.",
+        )
+    })
 }

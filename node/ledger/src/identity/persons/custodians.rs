@@ -10,7 +10,7 @@ use crate::StateRead;
 use crate::core::caller::Caller;
 use crate::core::keys::text;
 use crate::core::refuse::{aborted, denied, ensure};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::identity::sites::people;
 use crate::identity::{club_records, nodes, persons, texts};
@@ -42,7 +42,7 @@ pub(crate) fn of_club(state: &dyn StateRead, club: Option<&Club>) -> Vec<DataKee
         .collect()
 }
 
-/// Those of [`of_club`] for whom honest nodes and clients encrypt. Before [`Change::CustodyEnds`],
+/// Those of [`of_club`] for whom honest nodes and clients encrypt. Until the state is migrated,
 /// that leaves out the namesake of a removed node, unless the club has nobody else. Only for queries.
 pub(crate) fn trusted(state: &dyn StateRead, club: Option<&Club>) -> Vec<DataKeeper> {
     let mut named = of_club(state, club);
@@ -123,12 +123,9 @@ pub(crate) fn was_given(
     named: impl Fn() -> Vec<DataKeeper>,
 ) -> bool {
     let first = || tables::read(view.state, &text(FIRST_GENERATIONS, node)).unwrap_or(0);
-    wraps.iter().any(|wrap| {
-        wrap.node == node
-            && (!view.has(Change::CustodyEnds)
-                || wrap.generation >= first()
-                || is_among(&named(), node))
-    })
+    wraps
+        .iter()
+        .any(|wrap| wrap.node == node && (wrap.generation >= first() || is_among(&named(), node)))
 }
 
 /// Adds a wrap if it is for a custodian that lacks the key.

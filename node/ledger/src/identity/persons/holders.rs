@@ -8,7 +8,7 @@ use super::{PERSONS, custodians};
 use crate::StateRead;
 use crate::core::index::Index;
 use crate::core::refuse::{ensure, precond};
-use crate::core::scope::{Change, View};
+use crate::core::scope::View;
 use crate::core::tables;
 use crate::identity::{club_records, nodes, texts};
 
@@ -45,9 +45,6 @@ fn samples(state: &dyn StateRead) -> Vec<(SiteId, Vec<WrappedKey>)> {
 /// Refuses to let a node go that is a club's only data custodian, or the only one with some key.
 pub(crate) fn require_handed_over(view: &View<'_>, node: &str) -> Result<(), Refusal> {
     let state = view.state;
-    if !view.has(Change::CustodyHandover) {
-        return Ok(());
-    }
     let Some(leaving) = custodians::custodian(state, node) else {
         return Ok(());
     };

@@ -1,7 +1,7 @@
 //! Per-operator quotas, so that no operator can use up another's capacity.
 //!
 //! An item counts against the operator who was responsible at its creation, until it is removed
-//! or, from protocol version 3 on, its site is handed over.
+//! or its site is handed over.
 //! Items from before protocol version 2 are not counted, since the old limits already bound them.
 
 use std::collections::BTreeMap;
@@ -12,7 +12,7 @@ use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, exhausted};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::identity::responsibility::is_enforced;
 
@@ -45,8 +45,7 @@ impl Quota {
 
     /// Checks that the operator's quota allows one more item.
     pub(crate) fn require(&self, view: &View<'_>, operator_id: &MemberId) -> Result<(), Refusal> {
-        let is_full =
-            view.has(Change::OperatorQuotas) && self.count(view.state, operator_id) >= self.max;
+        let is_full = self.count(view.state, operator_id) >= self.max;
         ensure(
             !is_full || !(self.binds_sole_operator || is_enforced(view)),
             || {
@@ -59,7 +58,7 @@ impl Quota {
 
     /// Counts the thing with this id, unless it is counted already.
     pub(crate) fn take(&self, scope: &mut Scope<'_>, id: &str, operator_id: &MemberId) {
-        if scope.has(Change::OperatorQuotas) && scope.get(&self.key(ITEMS, id)).is_none() {
+        if scope.get(&self.key(ITEMS, id)).is_none() {
             scope.put(self.key(ITEMS, id), &operator_id.to_string());
             let count = self.count(scope, operator_id) + 1;
             scope.put(self.key(COUNTS, operator_id), &count);

@@ -9,7 +9,7 @@ use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::index::Index;
 use crate::core::refuse::{denied, ensure, exhausted, invalid, precond};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::identity::members::suspension;
 use crate::identity::sites::{self, keys, records};
@@ -145,25 +145,20 @@ pub(crate) fn reduce(
     }
 }
 
-/// Makes a member a guest at and below a club's site when their membership ends. Before
-/// [`Change::AuthorityEnds`], that happened only where they had an admin role.
+/// Makes a member a guest at and below a club's site when their membership ends.
 pub(crate) fn end_offices(scope: &mut Scope<'_>, site_id: &SiteId, member_id: &MemberId) {
-    if scope.has(Change::RolesEndWithMembership) {
-        let ends_all = scope.has(Change::AuthorityEnds);
-        let ends = |role: &String| is_admin_role(role) || (ends_all && role == "member");
-        reduce(scope, member_id, |state, row| {
-            (row.roles.iter().any(ends) && sites::is_within(state, &row.site_id, site_id))
-                .then(|| vec!["guest".to_owned()])
-        });
-        offers::end_at(scope, member_id, site_id);
-    }
+    let ends = |role: &String| is_admin_role(role) || role == "member";
+    reduce(scope, member_id, |state, row| {
+        (row.roles.iter().any(ends) && sites::is_within(state, &row.site_id, site_id))
+            .then(|| vec!["guest".to_owned()])
+    });
+    offers::end_at(scope, member_id, site_id);
 }
 
 /// Refuses a row that takes a site away from the operator whose limit it uses.
 pub(crate) fn require_keeps_responsible(view: &View<'_>, row: &SiteMember) -> Result<(), Refusal> {
     let (state, site_id, id) = (view.state, &row.site_id, &row.member_id);
     let is_ousted = !is_operator(row)
-        && view.has(Change::ResponsibleOperators)
         && responsibility::for_site(state, site_id) == id
         && is_operator(&find(state, site_id, id))
         && sites::find(state, site_id).is_some_and(|site| site.parent.is_empty());
@@ -222,21 +217,19 @@ pub(super) fn keep(scope: &mut Scope<'_>, row: &SiteMember) {
 
 /// Like [`save`], and notes in the member's history who has changed their roles.
 pub(crate) fn grant(scope: &mut Scope<'_>, row: SiteMember, by_id: &MemberId) {
-    if scope.has(Change::MemberRecords) {
-        let before = find(scope, &row.site_id, &row.member_id).roles;
-        let [was, is] = [&before, &row.roles].map(BTreeSet::from_iter);
-        let is_of_office = was
-            .symmetric_difference(&is)
-            .any(|role| is_admin_role(role));
-        let kind = if is_of_office { "offices" } else { "roles" };
-        if was != is {
-            let event = MemberEvent {
-                site_id: row.site_id.clone(),
-                names: row.roles.clone(),
-                ..MemberEvent::new(kind, &row.member_id, by_id)
-            };
-            members::record_change(scope, &event);
-        }
+    let before = find(scope, &row.site_id, &row.member_id).roles;
+    let [was, is] = [&before, &row.roles].map(BTreeSet::from_iter);
+    let is_of_office = was
+        .symmetric_difference(&is)
+        .any(|role| is_admin_role(role));
+    let kind = if is_of_office { "offices" } else { "roles" };
+    if was != is {
+        let event = MemberEvent {
+            site_id: row.site_id.clone(),
+            names: row.roles.clone(),
+            ..MemberEvent::new(kind, &row.member_id, by_id)
+        };
+        members::record_change(scope, &event);
     }
     save(scope, row);
 }
@@ -250,7 +243,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, row: SiteMember) {
             (feature.member_left_site)(scope, &row.member_id, &row.site_id);
         }
     }
-    if !row.home || !scope.has(Change::ResponsibleOperators) {
+    if !row.home {
         return;
     }
     if row.roles.is_empty() {

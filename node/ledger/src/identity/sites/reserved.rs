@@ -7,7 +7,7 @@ use dctrl_proto::v1::{MemberId, Refusal, SiteId};
 
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, exists};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::identity::{responsibility, sites};
 
@@ -30,7 +30,7 @@ pub(super) fn before_removal(scope: &mut Scope<'_>, site_id: &SiteId) {
 
 /// The operator for whom the id of a removed site is reserved.
 pub(crate) fn holder(view: &View<'_>, site_id: &SiteId) -> Option<MemberId> {
-    if !view.has(Change::NoBlocking) || sites::find(view.state, site_id).is_some() {
+    if sites::find(view.state, site_id).is_some() {
         return None;
     }
     tables::read::<String>(view.state, &text(TABLE, site_id)).map(MemberId::from)

@@ -9,7 +9,7 @@ use dctrl_proto::v1::{Machine, MachineId, MemberId, Refusal, Site, SiteId};
 use crate::StateRead;
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure};
-use crate::core::scope::{Change, View};
+use crate::core::scope::View;
 use crate::identity::members::suspension;
 use crate::identity::sites::{self, lineage, people};
 use crate::identity::{foreign_members, machine_records, members};
@@ -58,15 +58,10 @@ pub(crate) fn holders(
     site_id: &SiteId,
     permission: Permission,
 ) -> BTreeSet<MemberId> {
-    let count = if view.has(Change::WorkLimits) {
-        NOTIFIED_MAX
-    } else {
-        usize::MAX
-    };
     let mut found = BTreeSet::new();
     for site in lineage(view.state, site_id) {
         for (role, _) in ROLES.iter().filter(|(_, all)| all.contains(&permission)) {
-            let rows = people::in_role(view.state, &site.id, role, count);
+            let rows = people::in_role(view.state, &site.id, role, NOTIFIED_MAX);
             found.extend(rows.into_iter().map(|row| row.member_id));
         }
     }
@@ -243,7 +238,7 @@ pub(crate) fn require_at_home(
 }
 
 /// Whether the signer may do an everyday job for a member although they lack the permission
-/// `people`. From protocol version 2 on, `permission` is enough for that, unless the member is
+/// `people`. `permission` is enough for that, unless the member is
 /// somebody else who has an admin role anywhere: their email and fobs could be used to act as them.
 pub(crate) fn may_assist(
     view: &View<'_>,
@@ -253,8 +248,7 @@ pub(crate) fn may_assist(
     member_id: &MemberId,
 ) -> bool {
     let state = view.state;
-    view.has(Change::StaffAssist)
-        && caller.require_active().is_ok()
+    caller.require_active().is_ok()
         && require_admin_key(state, caller, site_id, permission).is_ok()
         && (caller.member_id().is_ok_and(|own| own == member_id) || is_ordinary(state, member_id))
 }

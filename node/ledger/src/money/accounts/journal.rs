@@ -10,7 +10,7 @@ use dctrl_proto::v1::{
 use super::{keys, records};
 use crate::StateRead;
 use crate::core::money::DAY_MS;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::jobs::email;
 use crate::money::accounts;
@@ -124,7 +124,7 @@ pub(crate) fn post(scope: &mut Scope<'_>, mut entry: SiteEntry) -> SiteEntry {
         entry.site_id
     );
     let (site_id, currency) = (&entry.site_id.clone(), &entry.currency.clone());
-    if scope.has(Change::WholeBooks) && !entry.booked_on.is_empty() {
+    if !entry.booked_on.is_empty() {
         entry.booked_on = first_open_day(scope, site_id).max(entry.booked_on);
     }
     let mut holders = BTreeSet::new();

@@ -10,7 +10,7 @@ use dctrl_proto::v1::MemberId;
 use crate::StateRead;
 use crate::core::caller::has_role;
 use crate::core::keys::text;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::sites::rights;
 use crate::identity::{members, responsibility};
@@ -52,7 +52,7 @@ pub(crate) fn account(state: &dyn StateRead, by: &MemberId, operator_id: &Member
 
 /// Assigns a cash box to an operator, unless it already has an owner.
 pub(crate) fn open(scope: &mut Scope<'_>, account: &str, operator_id: &MemberId) {
-    if scope.has(Change::OperatorDebts) && owner(scope, account).is_none() {
+    if owner(scope, account).is_none() {
         scope.put(text(OWNERS, account), &operator_id.to_string());
     }
 }

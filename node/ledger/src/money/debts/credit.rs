@@ -4,7 +4,7 @@ use dctrl_proto::v1::{MemberId, Sats, Tab, UnbackedPart};
 
 use crate::StateRead;
 use crate::core::keys::text;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::responsibility;
 use crate::money::debts::unbacked::Source;
@@ -29,9 +29,6 @@ pub(crate) fn grant(
     operator_id: &MemberId,
     sats: Sats,
 ) {
-    if !scope.has(Change::OperatorDebts) {
-        return;
-    }
     let before = grant_of(scope, member_id);
     if sats == Sats::ZERO {
         scope.delete_if_present(text(GRANTS, member_id));

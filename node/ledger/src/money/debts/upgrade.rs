@@ -8,7 +8,7 @@ use dctrl_proto::v1::{JournalEntry, MemberId, OperatorDebt, Sats, SignedSats, Ta
 use crate::core::keys::text;
 use crate::core::migration::Migration;
 use crate::core::money::{self, SATS_MAX};
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::responsibility;
 use crate::money::debts::{self, cash_boxes, credit, follow};
@@ -61,12 +61,12 @@ static LIMITS: Migration = Migration {
 
 /// Whether new entries are followed as they are booked.
 pub(super) fn has_read_journal(scope: &Scope<'_>) -> bool {
-    scope.has(Change::OperatorDebts) && JOURNAL.is_done(scope)
+    JOURNAL.is_done(scope)
 }
 
 /// Migrates two journal entries for each new one, so that nobody can keep it from finishing.
 pub(super) fn keep_up(scope: &mut Scope<'_>) {
-    if scope.has(Change::OperatorDebts) && CREDIT.is_done(scope) {
+    if CREDIT.is_done(scope) {
         JOURNAL.visit_next(scope, 2, u64::MAX);
     }
 }

@@ -7,7 +7,7 @@ use dctrl_proto::v1::PaymentState::{self, Confirmed, Final, Reorged, Seen};
 use dctrl_proto::v1::{Payment, Policy, Sats};
 
 use crate::core::money::COINBASE_DEPTH;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::money::{books, provisional, tabs};
 
@@ -32,7 +32,7 @@ pub(super) fn follow_top_up(scope: &mut Scope<'_>, before: &Payment, payment: &m
     } else if payment.booked {
         let (from, to) = (account(before.state()), account(payment.state()));
         // Outside a block its payer can replace it at will, so it has to earn its confirmations again.
-        payment.booked = !scope.has(Change::Reversals) || to != Some(books::UNCONFIRMED);
+        payment.booked = to != Some(books::UNCONFIRMED);
         moved(
             scope,
             &prepaid_balance,

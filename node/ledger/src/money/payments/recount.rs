@@ -1,6 +1,6 @@
 //! Rechecks all payments that are not final, because bitcoin's chain or the nodes have changed.
 //!
-//! Anybody can send the wallet thousands of small payments. So from protocol version 2 on, those
+//! Anybody can send the wallet thousands of small payments. So those
 //! that one block has no room for are recounted in the next ones.
 
 use dctrl_proto::v1::{Outpoint, PaymentState};
@@ -8,7 +8,7 @@ use dctrl_proto::v1::{Outpoint, PaymentState};
 use super::{conclude, find, keys};
 use crate::core::deadlines::Queue;
 use crate::core::migration::Migration;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::{sweep, tables};
 
 const RECOUNTS: &[u8] = b"payment-recount/";
@@ -33,9 +33,6 @@ pub(crate) static UNCONFIRMED_TOP_UPS: Migration = Migration {
 
 /// Recounts the payments that a table of outpoints lists.
 pub(super) fn all(scope: &mut Scope<'_>, table: &[u8]) {
-    if !scope.has(Change::DeferredWork) {
-        return legacy_recount(scope, table);
-    }
     let table = String::from_utf8_lossy(table);
     sweep::rewind(scope, &QUEUE, &table);
     (QUEUE.fire)(scope, &table);
@@ -48,7 +45,7 @@ fn recount(scope: &mut Scope<'_>, key: &[u8], value: &[u8]) {
     let is_reported = payment
         .iter()
         .any(|one| one.state() == PaymentState::Reported);
-    if scope.has(Change::DeferredWork) && key.starts_with(keys::REPORTED) && !is_reported {
+    if key.starts_with(keys::REPORTED) && !is_reported {
         return scope.delete(key.to_vec());
     }
     let payment = payment.expect("an indexed payment is there");
@@ -61,11 +58,4 @@ fn recount(scope: &mut Scope<'_>, key: &[u8], value: &[u8]) {
         }
     }
     conclude(scope, payment);
-}
-
-/// Before [`Change::DeferredWork`], one block recounted all payments.
-fn legacy_recount(scope: &mut Scope<'_>, table: &[u8]) {
-    for (key, value) in tables::walk(scope, table).collect::<Vec<_>>() {
-        recount(scope, &key, &value);
-    }
 }

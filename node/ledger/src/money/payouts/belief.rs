@@ -9,7 +9,7 @@ use dctrl_proto::v1::{
 use super::{INPUTS_SEEN_MAX, coins, current, keep, settle, version_of};
 use crate::StateRead;
 use crate::core::refuse::{ensure, invalid};
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::core::votes::Federation;
 use crate::money::payments;
@@ -40,7 +40,7 @@ pub(crate) fn check_observation(payout: &Payout, said: &PayoutObserve) -> Result
 /// Takes in what a node sees.
 pub(crate) fn observe(scope: &mut Scope<'_>, node: u32, said: PayoutObserve, mut payout: Payout) {
     // A vote remembers how deep its block was when the node still saw it.
-    let confirmations = match scope.has(Change::FinalMoney) && said.view() == PaymentView::InBlock {
+    let confirmations = match said.view() == PaymentView::InBlock {
         true => payments::tip(scope)
             .height
             .saturating_add(1)

@@ -7,7 +7,7 @@ use crate::core::caller::Caller;
 use crate::core::feature::Feature;
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, exhausted};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::tables;
 
 /// By member: the id of their latest consolidation. Without a member: the latest of all.
@@ -21,9 +21,6 @@ pub(crate) static FEATURE: Feature = Feature {
 
 /// Only one consolidation waits for approval at a time. If it gets none, its proposer has to pause.
 pub(super) fn require_turn(view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
-    if !view.has(Change::PayoutLimits) {
-        return Ok(());
-    }
     let latest = |who: &str| {
         let id: String = tables::read(view.state, &text(LATEST, who))?;
         find(view.state, &id).ok()
@@ -48,9 +45,7 @@ pub(super) fn require_turn(view: &View<'_>, caller: &Caller) -> Result<(), Refus
 }
 
 pub(super) fn note(scope: &mut Scope<'_>, caller: &Caller, payout_id: &str) {
-    if scope.has(Change::PayoutLimits) {
-        for who in ["", caller.signing_member().id.as_str()] {
-            scope.put(text(LATEST, who), &payout_id.to_owned());
-        }
+    for who in ["", caller.signing_member().id.as_str()] {
+        scope.put(text(LATEST, who), &payout_id.to_owned());
     }
 }

@@ -21,7 +21,7 @@ use super::source::Source;
 use crate::StateRead;
 use crate::core::index::Total;
 use crate::core::refuse::{ensure, precond};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{feature, tables};
 use crate::identity::sites::people;
 use crate::identity::{members, responsibility};
@@ -74,18 +74,17 @@ pub(super) fn figures(state: &dyn StateRead) -> Cover {
     }
 }
 
-/// How well the wallet covers its liabilities, and what each operator owes. Returns `None` before
-/// protocol version 2.
+/// How well the wallet covers its liabilities, and what each operator owes.
 #[must_use]
-pub fn cover(state: &dyn StateRead) -> Option<Cover> {
+pub fn cover(state: &dyn StateRead) -> Cover {
     let scope = Scope::present(state);
     let view = scope.view();
-    view.has(Change::PayoutCover).then(|| Cover {
+    Cover {
         debts: debts::query::all(&view),
         limited: responsibility::is_enforced(&view),
-        upgrading: debts::are_being_counted(&view),
+        upgrading: !debts::are_counted(state),
         ..figures(state)
-    })
+    }
 }
 
 /// Whether the wallet has to keep the backed balances.
@@ -112,9 +111,6 @@ pub(crate) fn require_cover(
     let expense = if source.is_typed() { pays } else { Sats::ZERO };
     require_liabilities(view, pays, expense, fee_sats)?;
     super::finality::require(view, &source.accounts)?;
-    if !view.has(Change::PayoutCover) {
-        return Ok(None);
-    }
     debts::require_known(view)?;
     if !source.accounts.is_empty() {
         super::late::require_swept(view)?;
@@ -142,7 +138,7 @@ pub(super) fn require_higher_fee(
     more: Sats,
 ) -> Result<(), Refusal> {
     let is_cancelled = super::current(payout).kind() == PayoutKind::Cancel;
-    if is_cancelled || !view.has(Change::PayoutLimits) {
+    if is_cancelled {
         return Ok(());
     }
     require_liabilities(view, Sats::ZERO, Sats::ZERO, more)?;

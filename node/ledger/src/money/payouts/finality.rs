@@ -4,7 +4,7 @@ use dctrl_proto::v1::{Payout, Refund, Refusal, Sats};
 
 use crate::StateRead;
 use crate::core::refuse::{ensure, precond};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::money::tabs::{self, refunds};
@@ -39,19 +39,16 @@ pub(super) fn payable(view: &View<'_>, account: &str, sats: Sats) -> Sats {
 }
 
 fn require_no_debts(view: &View<'_>, accounts: &[String]) -> Result<(), Refusal> {
-    ensure(
-        !view.has(Change::FinalMoney) || owed_sats(view.state, accounts) == Sats::ZERO,
-        || {
-            let message = "A recipient owes money for a payment that has vanished. Cancel this payout and \
+    ensure(owed_sats(view.state, accounts) == Sats::ZERO, || {
+        let message = "A recipient owes money for a payment that has vanished. Cancel this payout and \
                        propose it again, which leaves them out.";
-            precond("payout.debtor", message)
-        },
-    )
+        precond("payout.debtor", message)
+    })
 }
 
 /// Refuses to propose a payout from these accounts while its money is in doubt.
 pub(super) fn require(view: &View<'_>, accounts: &[String]) -> Result<(), Refusal> {
-    if accounts.is_empty() || !view.has(Change::FinalMoney) {
+    if accounts.is_empty() {
         return Ok(());
     }
     require_no_debts(view, accounts)?;
@@ -64,7 +61,7 @@ pub(super) fn require(view: &View<'_>, accounts: &[String]) -> Result<(), Refusa
 /// Otherwise one recipient could stop everybody's payout by replacing a tiny payment.
 pub(super) fn require_still(view: &View<'_>, payout: &Payout) -> Result<(), Refusal> {
     let is_signed = payout.versions.iter().any(|it| !it.transaction.is_empty());
-    if is_signed || payout.accounts.is_empty() || !view.has(Change::FinalMoney) {
+    if is_signed || payout.accounts.is_empty() {
         return Ok(());
     }
     if !provisional::is_sure(view.state, payout.proposed_at_ms) {
@@ -105,8 +102,6 @@ pub fn payout_doubts(state: &dyn StateRead, payout: &Payout) -> PayoutDoubts {
         doubtful_sats = uncovered
             .positive_part()
             .min(not_final + missing_sats(state));
-    } else if !scope.has(Change::FinalMoney) {
-        doubtful_sats += missing_sats(state).saturating_sub(recipients_owe_sats);
     }
     PayoutDoubts {
         recipients_owe_sats,

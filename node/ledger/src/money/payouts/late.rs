@@ -9,7 +9,7 @@ use dctrl_proto::v1::{Outpoint, Payment, Refusal, Sats};
 use super::{keys, rules::rules};
 use crate::StateRead;
 use crate::core::refuse::{ensure, precond};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::money::{payments, wallet};
 
@@ -21,8 +21,7 @@ const COINS_READ_MAX: usize = 200;
 /// Called before a payment becomes a coin, to record it if its wallet has been replaced.
 pub(super) fn note(scope: &mut Scope<'_>, payment: &Payment) {
     let outpoint = payments::outpoint_of(payment);
-    if scope.has(Change::OptionalWallet)
-        && wallet::is_retired(scope, payment.address_index)
+    if wallet::is_retired(scope, payment.address_index)
         && scope.get(&keys::coin(outpoint)).is_none()
     {
         scope.put(keys::late_coin(outpoint), &payment.amount_sats.0);
@@ -31,7 +30,7 @@ pub(super) fn note(scope: &mut Scope<'_>, payment: &Payment) {
 
 /// Stops tracking a coin that was spent or has vanished.
 pub(super) fn forget(scope: &mut Scope<'_>, outpoint: &Outpoint) {
-    if scope.has(Change::OptionalWallet) && scope.get(&keys::late_coin(outpoint)).is_some() {
+    if scope.get(&keys::late_coin(outpoint)).is_some() {
         scope.delete(keys::late_coin(outpoint));
     }
 }

@@ -6,7 +6,7 @@ use dctrl_proto::v1::{
 
 use super::{DEPTH, belief, coins, conflict, is_over, keep, money, standing, version_of};
 use crate::StateRead;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::money::payouts::keys;
 
 /// Keeps a payout whose belief has been brought up to date; settles it if
@@ -27,14 +27,9 @@ pub(super) fn settle(scope: &mut Scope<'_>, mut payout: Payout, detail: &str) {
         return;
     }
     // An earlier vote may name a block that a reorganisation has removed since.
-    let vote_depth = if scope.has(Change::FinalMoney) {
-        DEPTH
-    } else {
-        0
-    };
     let deep = seen.view() == PaymentView::InBlock
         && seen.confirmations >= DEPTH
-        && belief::votes_for(&payout, &seen, vote_depth) >= scope.federation().quorum();
+        && belief::votes_for(&payout, &seen, DEPTH) >= scope.federation().quorum();
     if !deep || is_over(&payout) {
         keep::save(scope, payout, detail);
         return;

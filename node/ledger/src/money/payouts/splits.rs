@@ -6,7 +6,7 @@ use dctrl_proto::v1::{ContractSplit, Share, SiteId};
 
 use crate::StateRead;
 use crate::core::keys::text;
-use crate::core::scope::{Change, View};
+use crate::core::scope::View;
 use crate::core::tables;
 use crate::identity::sites;
 
@@ -25,8 +25,7 @@ pub(crate) fn of(view: &View<'_>, site_id: &SiteId) -> Option<(ContractSplit, Si
     let at = |id: &SiteId| tables::read::<ContractSplit>(view.state, &key(id));
     let above = || {
         let mut all = sites::lineage(view.state, site_id).skip(1);
-        let nearest = all.find_map(|site| Some((at(&site.id)?, site.id)));
-        nearest.filter(|_| view.has(Change::ContractsBindBelow))
+        all.find_map(|site| Some((at(&site.id)?, site.id)))
     };
     (at(site_id).map(|split| (split, site_id.clone())))
         .or_else(above)

@@ -8,7 +8,7 @@ use prost::Message;
 
 use super::marks::{self, Mark};
 use super::{overdrafts, payer, withheld};
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::money::accounts::journal;
 use crate::money::books;
@@ -82,9 +82,6 @@ pub(crate) fn booked(
     before: &[SignedSats],
     backed: &[(String, Sats)],
 ) {
-    if !scope.has(Change::Reversals) {
-        return;
-    }
     let mut flow = gather(scope, entry);
     if flow.marks.is_empty() {
         return;
@@ -128,7 +125,7 @@ pub(crate) fn booked(
 
 /// An entry has moved these unbacked parts into no balance. They may have paid for a vanished payment.
 pub(crate) fn used_up(scope: &mut Scope<'_>, entry: &JournalEntry, parts: &Parts) {
-    if parts.all.is_empty() || !scope.has(Change::Reversals) {
+    if parts.all.is_empty() {
         return;
     }
     let paid = entry

@@ -6,14 +6,14 @@
 use dctrl_proto::v1::{Sats, Vend, VendState};
 
 use super::marks::{self, Mark};
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::money::{books, vend_records};
 
 /// Who is charged if a payment to this vend vanishes.
-pub(crate) fn of(scope: &Scope<'_>, vend: &Vend) -> PrepaidBalance {
+pub(crate) fn of(vend: &Vend) -> PrepaidBalance {
     let has_asked = vend.quoted_by.strip_prefix("member/") == Some(vend.member_id.as_str());
-    match has_asked || !scope.has(Change::OwnPurchases) {
+    match has_asked {
         true => PrepaidBalance::of(vend),
         false => PrepaidBalance::Claim(vend.id.clone()),
     }
@@ -43,9 +43,6 @@ pub(super) fn passed_on(scope: &Scope<'_>, payer: &PrepaidBalance) -> Option<Ven
 
 /// Tidies a payer's accounts after money was taken from them or has come back.
 pub(crate) fn square(scope: &mut Scope<'_>, payer: &PrepaidBalance) {
-    if !scope.has(Change::Reversals) {
-        return;
-    }
     // What has come back must not look final while provisional sats have paid the debt in its place.
     let (credit, debt) = (payer.credit(), payer.debt());
     let room = marks::room(&scope.view(), &credit);

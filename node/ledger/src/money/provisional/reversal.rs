@@ -10,7 +10,7 @@ use super::{
     QUEUE, STEP_MARKS_MAX, SURE_SINCE, TRACES, Trace, follow, overdrafts, payer, withheld,
 };
 use crate::core::keys::text;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::money::accounts::journal;
 use crate::money::books::{self, TAKEN_BACK, WITHHELD};
@@ -24,9 +24,6 @@ pub(crate) fn reverse(
     charged: String,
     charge: impl FnOnce(&mut Scope<'_>),
 ) {
-    if !scope.has(Change::Reversals) {
-        return charge(scope);
-    }
     if !super::is_traced(&scope.view(), payment) {
         scope.delete_if_present(SURE_SINCE.to_vec());
     }

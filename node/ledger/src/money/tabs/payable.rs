@@ -9,7 +9,7 @@ use prost::Message;
 
 use crate::core::money::DAY_MS;
 use crate::core::refuse::{denied, ensure};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::identity::{responsibility, sites};
 use crate::money::debts::settle;
@@ -21,7 +21,7 @@ struct Payable {
     sats: u64,
     #[prost(uint64, tag = "2")]
     until_ms: u64,
-    /// The part of `sats` that the member has asked for. From protocol version 2 on.
+    /// The part of `sats` that the member has asked for.
     #[prost(uint64, tag = "3")]
     asked: u64,
 }
@@ -68,17 +68,12 @@ pub(super) fn require(
 /// Records a member's request for cash, replacing the previous payable amount.
 pub(super) fn request(scope: &mut Scope<'_>, member_id: &MemberId, by: &MemberId, sats: Sats) {
     let until_ms = scope.time_ms() + DAY_MS;
-    let asked = if scope.has(Change::OperatorDebts) {
-        sats.0
-    } else {
-        0
-    };
     scope.put(
         keys::payable(member_id, by),
         &Payable {
             sats: sats.0,
             until_ms,
-            asked,
+            asked: sats.0,
         },
     );
 }

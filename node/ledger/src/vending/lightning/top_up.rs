@@ -7,7 +7,7 @@ use super::{debt, invoices, keys, takers};
 use crate::StateRead;
 use crate::core::caller::Caller;
 use crate::core::refuse::precond;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::spent::Cap;
 use crate::identity::members::{self, suspension};
 use crate::identity::sites::people;
@@ -15,7 +15,7 @@ use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::money::{books, tabs};
 
 const HOUR_MS: u64 = 60 * 60 * 1000;
-/// How long a top-up can be paid, from protocol version 2 on. It reserves nothing, and Muun refuses
+/// How long a top-up can be paid. It reserves nothing, and Muun refuses
 /// larger invoices that have less than an hour left.
 const LIFE_MS: u64 = 2 * HOUR_MS;
 
@@ -62,10 +62,7 @@ pub(super) fn plan(
             };
             precond("lightning.room", message)
         })?;
-    let life_ms = match u64::from(view.policy().quote_ms) {
-        quote_ms if view.has(Change::LongerTopUps) => quote_ms.max(LIFE_MS),
-        quote_ms => quote_ms,
-    };
+    let life_ms = u64::from(view.policy().quote_ms).max(LIFE_MS);
     Ok(LightningInvoice {
         // Long enough that nobody can find two requests with the same id.
         id: format!("t{}", hex::encode(&caller.action_id[..15])),

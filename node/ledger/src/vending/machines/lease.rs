@@ -1,4 +1,4 @@
-//! Lets a machine count as alive without a block for each heartbeat, from protocol version 2 on.
+//! Lets a machine count as alive without a block for each heartbeat.
 //!
 //! An agent with a lease sends its heartbeats to every node as *signs of life*, which the nodes only
 //! note in memory. A node that has had none for half of `heartbeat_ms_max` says so with

@@ -8,14 +8,14 @@ use dctrl_proto::v1::{Machine, MemberId, Offer, Refusal, SiteId};
 
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, precond};
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::identity::sites::{self, rights};
 use crate::identity::{machine_records, members, offers};
 use crate::vending::machines;
 
 /// The members who have to agree.
 pub(crate) fn parties(view: &View<'_>, machine: &Machine, to: &SiteId) -> BTreeSet<MemberId> {
-    if machine.site == to || !view.has(Change::ResponsibleOperators) {
+    if machine.site == to {
         return BTreeSet::new();
     }
     let all = view
@@ -54,7 +54,7 @@ pub(crate) fn require_open(view: &View<'_>, offer: &Offer) -> Result<Machine, Re
         || members::find(state, &offer.offered_by).is_some_and(|it| members::is_operator(&it));
     let may = |id| match is_site(id) {
         true => rights::has_while_active(state, &offer.offered_by, id, Permission::Machines),
-        false => !view.has(Change::AuthorityEnds) || is_operator(),
+        false => is_operator(),
     };
     let holds = machine.site == offer.site_id
         && (is_site(&offer.site_id) || !is_site(&offer.to_site_id))

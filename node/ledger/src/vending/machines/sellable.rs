@@ -4,7 +4,7 @@ use dctrl_proto::v1::{FederationPart, Machine, Refusal};
 
 use crate::core::decided;
 use crate::core::refuse::{ensure, exhausted, precond};
-use crate::core::scope::{Change, View};
+use crate::core::scope::View;
 use crate::money::vend_records;
 use crate::vending::machines::lease;
 
@@ -19,15 +19,12 @@ pub(crate) const QUEUE_MAX: usize = 100;
 pub(crate) fn require(view: &View<'_>, machine: &Machine) -> Result<(), Refusal> {
     decided::require_running(view, FederationPart::Sales)?;
     require_alive(view, machine)?;
-    ensure(
-        !view.has(Change::MachineQueueLimit) || machine.queue.len() < QUEUE_MAX,
-        || {
-            let id = &machine.id;
-            let message =
-                format!("Machine {id} has {QUEUE_MAX} purchases waiting. Try again in a minute.");
-            exhausted("machine.queue", message)
-        },
-    )
+    ensure(machine.queue.len() < QUEUE_MAX, || {
+        let id = &machine.id;
+        let message =
+            format!("Machine {id} has {QUEUE_MAX} purchases waiting. Try again in a minute.");
+        exhausted("machine.queue", message)
+    })
 }
 
 /// Refuses with the first reason why `machine` would not carry out an order.

@@ -8,15 +8,13 @@ use prost::Message;
 
 use super::rule::{Rule, on_hand};
 use super::{alerts, exist};
-use crate::StateRead;
 use crate::core::deadlines::Queue;
-use crate::core::keys::text;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::{budget, tables};
 use crate::identity::{machine_records, sites};
 use crate::vending::{catalogue, conditions, prices};
 
-/// By machine: the height since which it waits. Protocol version 2 has [`MACHINES`] instead.
+/// By machine: the height since which it waits. Only old states have rows here.
 const DUE: &[u8] = b"program-due/";
 const MORE: &[u8] = b"program-more/";
 const WAITING: &[u8] = b"machine-prices/";
@@ -50,10 +48,7 @@ pub(super) static NEXT_BLOCK: Queue = Queue {
 };
 
 pub(crate) fn mark(scope: &mut Scope<'_>, machine_id: &MachineId) {
-    if scope.has(Change::DeferredWork) {
-        return MACHINES.enqueue(scope, machine_id);
-    }
-    legacy_mark(scope, machine_id);
+    MACHINES.enqueue(scope, machine_id);
 }
 
 pub(super) fn mark_below(scope: &mut Scope<'_>, site_id: &SiteId) {
@@ -110,14 +105,11 @@ fn mark_changed(scope: &mut Scope<'_>) {
 
 /// Runs the queued scripts at the end of a block.
 pub(super) fn work(scope: &mut Scope<'_>) {
-    if !scope.has(Change::PricingScripts) {
-        return;
-    }
     if exist(scope) {
         mark_changed(scope);
     }
     MACHINES.fire_due(scope);
-    legacy_work(scope);
+    work_off_old_rows(scope);
 }
 
 /// Posts a machine's prices and runs its alert rules. Returns how many runs that counts for.
@@ -130,23 +122,15 @@ fn run(scope: &mut Scope<'_>, machine_id: &MachineId) -> usize {
     rule.map_or(1, |_| MODULE_RUNS + slots) + MODULE_RUNS * alerts::run(scope, &machine)
 }
 
-/// Before [`Change::DeferredWork`], machines waited in [`DUE`] instead of a queue.
-fn legacy_mark(scope: &mut Scope<'_>, machine_id: &MachineId) {
-    let key = text(DUE, machine_id);
-    if scope.get(&key).is_none() {
-        scope.put_bytes(key, &scope.height().to_be_bytes());
-    }
-}
-
-/// Works through [`DUE`], which may still have rows after an upgrade.
-fn legacy_work(scope: &mut Scope<'_>) {
+/// Works through [`DUE`]. A switch block leaves none of its rows.
+fn work_off_old_rows(scope: &mut Scope<'_>) {
     let mut due: Vec<_> = tables::walk(scope, DUE)
         .map(|(key, height)| (height, key))
         .collect();
     due.sort();
     let mut runs = 0;
     for (_, key) in due {
-        if runs >= RUNS_MAX {
+        if runs >= RUNS_MAX && scope.switched_to().is_none() {
             return NEXT_BLOCK.set(scope, "all", Some(scope.time_ms() + 1));
         }
         runs += run(

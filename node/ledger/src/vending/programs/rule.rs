@@ -32,10 +32,6 @@ pub(super) fn having<'s>(
     })
 }
 
-pub(crate) fn sets_prices(state: &dyn StateRead, machine: &Machine) -> bool {
-    super::exist(state) && having(state, &machine.site, Entry::Price).next().is_some()
-}
-
 /// The inputs that each entry gets.
 pub(super) fn world(state: &dyn StateRead, program: &Program, time_ms: u64) -> World {
     let (day, hour) = club_records::zone(state, &program.site_id).clock(time_ms);

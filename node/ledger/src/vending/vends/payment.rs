@@ -44,7 +44,7 @@ const LISTED_MAX: usize = 64;
 /// Brings the books in line with a payment to a vend, which was as `before`.
 fn follow(scope: &mut Scope<'_>, vend: &mut Vend, before: &Payment, payment: &mut Payment) {
     if payment.booked {
-        let prepaid_balance = provisional::payer::of(scope, vend);
+        let prepaid_balance = provisional::payer::of(vend);
         let dropped = payment.state() == Reorged && before.state() != Reorged;
         match (account(before.state()), account(payment.state())) {
             // No order rests on what the chain has dropped.
@@ -128,7 +128,7 @@ fn lose(scope: &mut Scope<'_>, vend: &mut Vend, payment: &mut Payment, from: &st
         uncount(scope, vend, payment, from);
         return;
     }
-    let prepaid_balance = provisional::payer::of(scope, vend);
+    let prepaid_balance = provisional::payer::of(vend);
     moved(scope, &prepaid_balance, payment, Some(from), None);
     if payment.at_risk {
         tabs::withdraw_zero_conf(scope, &prepaid_balance);
@@ -147,7 +147,7 @@ fn uncount(scope: &mut Scope<'_>, vend: &mut Vend, payment: &mut Payment, from: 
     let out_of_vend = if beyond { Sats::ZERO } else { sats.min(held) };
     let out_of_prepaid_balance = sats - out_of_vend;
     let (reference, text) = (reference(payment), "gone from the chain");
-    let (account, payer) = (books::vend(vend), provisional::payer::of(scope, vend));
+    let (account, payer) = (books::vend(vend), provisional::payer::of(vend));
     provisional::reversal::reverse(scope, payment, payer.credit(), |scope| {
         books::transfer(scope, &reference, text, &account, from, out_of_vend);
         if out_of_prepaid_balance > Sats::ZERO {

@@ -7,7 +7,7 @@ use dctrl_proto::v1::{Machine, MachineId, Order, Vend};
 use prost::Message;
 
 use super::step;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::machine_records;
 use crate::money::vend_records;
@@ -38,9 +38,7 @@ pub(crate) fn order_timeout_ms(vend: &Vend) -> u64 {
 pub(super) fn enqueue(scope: &mut Scope<'_>, vend: &mut Vend) {
     let mut machine = tables::must(machine_records::find(scope, &vend.machine_id));
     // Quotes that were open when the queue filled up can still be paid.
-    if scope.has(Change::MachineQueueLimit)
-        && machine.queue.len() >= 2 * machines::sellable::QUEUE_MAX
-    {
+    if machine.queue.len() >= 2 * machines::sellable::QUEUE_MAX {
         return vends::failed(
             scope,
             vend,

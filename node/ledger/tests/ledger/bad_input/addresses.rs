@@ -2,6 +2,7 @@
 
 use bitcoin::base58;
 use bitcoin::bech32::{Bech32, Bech32m, ByteIterExt, Checksum, Fe32, Fe32IterExt, Hrp};
+use dctrl_proto::protocol_version::{NEWEST, OLDEST};
 use dctrl_proto::v1::{PayoutAllow, RefundRequest, Sats};
 
 use super::refusals;
@@ -68,7 +69,7 @@ fn bad_addresses() -> Vec<String> {
 
 #[test]
 fn no_payout_or_refund_goes_to_a_bad_address() {
-    for version in [0, 1, dctrl_proto::protocol_version::NEWEST] {
+    for version in OLDEST..=NEWEST {
         let mut federation = Federation::with(|genesis| {
             crate::common::payouts::with_payouts(genesis);
             genesis.rules = version;

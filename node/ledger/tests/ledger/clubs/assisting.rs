@@ -6,7 +6,7 @@ use serde_json::json;
 use super::{club, sealed};
 use crate::common::{ALICE, Federation, OPERATOR};
 use crate::fobs::{give, id};
-use crate::sites::{bob, grant, owner};
+use crate::sites::grant;
 
 fn correct(all: &mut Federation, by: u8, member: &str) -> String {
     all.says(
@@ -56,19 +56,4 @@ fn staff_give_out_and_block_the_fobs_of_ordinary_members_at_their_own_site_only(
     grant(&mut all, OPERATOR, "hall", "alice", &["treasurer"]);
     assert_ne!(give(&mut all, ALICE, "hall", "bob", 5), "");
     assert_eq!(all.says(ALICE, "fob.revoke", &id(4)), "fob");
-}
-
-#[test]
-fn on_protocol_version_1_both_take_an_operator() {
-    let mut all = Federation::with(|genesis| {
-        genesis.rules = 1;
-        genesis.sites = vec![owner("hall", "olga")];
-    });
-    all.does(OPERATOR, "member.set", bob("Active"));
-    grant(&mut all, OPERATOR, "hall", "bob", &["member"]);
-    grant(&mut all, OPERATOR, "hall", "alice", &["staff", "treasurer"]);
-    assert_eq!(give(&mut all, OPERATOR, "hall", "bob", 1), "");
-    assert_ne!(give(&mut all, ALICE, "hall", "bob", 2), "");
-    assert_eq!(all.says(ALICE, "fob.revoke", &id(1)), "fob");
-    assert_eq!(correct(&mut all, ALICE, "bob"), "site.permission");
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use dctrl_ledger::audience::Reader;
 use dctrl_ledger::query;
 use dctrl_proto::v1::{
-    BankReply, DuesState, GetBankRequest, ListAccountsRequest, SignedAction, SiteEntry, Standing,
+    BankReply, DuesState, GetBankRequest, ListAccountsRequest, SignedAction, SiteEntry,
 };
 use serde_json::{Value, json};
 
@@ -421,38 +421,12 @@ fn an_opening_balance_is_taken_back_only_as_it_was_given() {
 }
 
 #[test]
-fn protocol_version_1_knows_none_of_it() {
-    let mut club = two_sites_with(|genesis| genesis.rules = 1);
-    club.prices();
-    club.set_club(in_euros());
-    club.enrol("carl", merged(monthly(), json!({"import_ms": 7})));
-    for (name, json) in requests() {
-        assert_eq!(club.says(OPERATOR, name, &json), "action.name");
-    }
-    let transfer = merged(part("carl", 3_100), json!({"id": "t1"}));
-    club.does(OPERATOR, "dues.transfer", transfer);
+fn an_invoice_from_before_there_were_numbers_stays_as_it_was() {
+    let club = Federation::switched("paid invoice");
     let invoice = club.file("carl").invoices.remove(0);
     let new = [&invoice.number, &invoice.issued_on, &invoice.paid_on];
     assert_eq!(
         (invoice.state(), new),
         (DuesState::Paid, [&String::new(); 3])
-    );
-
-    let mistake = json!({"member_id": "carl", "mistake": true});
-    club.does(OPERATOR, "membership.end", mistake);
-    let carl = club.record("carl");
-    assert_eq!(
-        (carl.standing(), &*carl.last_on, carl.last_import),
-        (Standing::Active, "2027-01-31", None)
-    );
-    assert_eq!(club.site_entries(), []);
-
-    let template = json!({"kind": "Invoice", "subject": "Dues", "text": "Dear %name%"});
-    let template = json!({"site_id": "hall", "template": template});
-    assert_eq!(club.says(OPERATOR, "mail.template", &template), "");
-    club.upgrade_to(2);
-    assert_eq!(
-        club.says(OPERATOR, "mail.template", &template),
-        "mail.template"
     );
 }

@@ -6,20 +6,13 @@ use crate::without_bitcoin::remove_wallet;
 
 /// Bob's plan costs one euro a day, and he has been billed from 15 January.
 pub(super) fn daily(plan_id: &str) -> Federation {
-    daily_in(dctrl_proto::protocol_version::NEWEST, plan_id)
-}
-
-pub(super) fn daily_in(protocol_version: u32, plan_id: &str) -> Federation {
     let plans = json!([
         {"id": "year", "name": "Year", "amount": 36_500, "months": 12, "family_amount": 3_650},
         {"id": "double", "name": "Double", "amount": 73_000, "months": 12, "is_hidden": true},
         {"id": "month", "name": "Month", "amount": 3_100, "months": 1, "is_minimum": true},
         {"id": "own", "name": "Own", "amount": 3_100, "months": 1, "from_anniversary": true},
     ]);
-    let mut club = two_sites_with(|genesis| {
-        remove_wallet(genesis);
-        genesis.rules = protocol_version;
-    });
+    let mut club = two_sites_with(remove_wallet);
     club.announce();
     club.set_club(json!({"currency": "CAD", "decimals": 2, "lock_days": 0, "plans": plans}));
     let bob = json!({"terms": {"plan_id": plan_id}, "joined_on": "2020-02-29", "details": sealed(&[0, 1])});

@@ -1,6 +1,6 @@
 //! History, duplicates, the waiting list, documents and requests for erasure.
 
-use super::changes::{daily, daily_in, of_bob};
+use super::changes::{daily, of_bob};
 use super::*;
 use crate::{
     common::ALICE,
@@ -335,9 +335,8 @@ fn a_duplicate_who_has_only_applied_or_was_declined_can_be_merged() {
 }
 
 /// Bob has left, and has paid for Alice. The club's former operator had suspended him.
-fn after_a_suspended_payer_has_left(protocol_version: u32) -> Federation {
-    let mut club = daily_in(protocol_version, "month");
-    club.is_audited = protocol_version >= 3;
+fn after_a_suspended_payer_has_left() -> Federation {
+    let mut club = daily("month");
     let with_bob = json!({"member_id": "alice", "site_id": "hall", "terms": {"payer_id": "bob"}});
     let offer = club.makes(OPERATOR, "membership.set", with_bob);
     club.does(
@@ -359,7 +358,7 @@ fn after_a_suspended_payer_has_left(protocol_version: u32) -> Federation {
 #[test]
 fn a_household_ends_with_a_payer_whom_the_clubs_former_operator_has_suspended() {
     assert!(
-        after_a_suspended_payer_has_left(3)
+        after_a_suspended_payer_has_left()
             .record("bob")
             .family
             .is_empty()
@@ -368,7 +367,15 @@ fn a_household_ends_with_a_payer_whom_the_clubs_former_operator_has_suspended() 
 
 #[test]
 fn a_household_that_protocol_version_2_has_left_behind_stops_no_node() {
-    let mut club = after_a_suspended_payer_has_left(2);
+    let mut club = after_a_suspended_payer_has_left();
+    let mut bob = club.record("bob");
+    bob.family = vec!["alice".into()];
+    let row = (
+        b"membership/bob".to_vec(),
+        Some(prost::Message::encode_to_vec(&bob)),
+    );
+    club.state.apply(&[row].into());
+    club.is_audited = false;
     assert_eq!(club.record("bob").family, ["alice"]);
     let yard = merged(
         rules(),

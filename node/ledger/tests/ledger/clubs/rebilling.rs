@@ -1,6 +1,6 @@
 //! What dated changes do to days that were billed already, when they meet other events.
 
-use super::changes::{daily, daily_in, of_bob, pause};
+use super::changes::{daily, of_bob, pause};
 use super::*;
 use crate::sites::BOB;
 
@@ -100,8 +100,7 @@ fn a_notice_and_a_pause_reach_invoices_from_before_a_change_without_a_day() {
 
 #[test]
 fn a_pause_can_be_moved_to_earlier_days_for_a_member_from_before_the_upgrade() {
-    let mut club = daily_in(2, "year");
-    club.upgrade_to(3);
+    let mut club = Federation::switched("yearly plan");
     club.does(
         OPERATOR,
         "membership.pause",

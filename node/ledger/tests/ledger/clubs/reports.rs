@@ -191,15 +191,9 @@ fn a_clubs_income_is_reported_in_its_currency_too() {
 
 #[test]
 fn a_member_imported_before_the_upgrade_counts_from_the_day_of_joining_after_it() {
-    let mut club = crate::sites::two_sites_with(|genesis| genesis.rules = 1);
-    club.prices();
-    club.set_club(json!({}));
-    club.enrol(
-        "carl",
-        json!({"terms": {"plan_id": "year"}, "joined_on": "2020-02-29"}),
-    );
-    let before = query::meta(&club.state).height;
-    club.upgrade_to(2);
+    let mut club = Federation::old("imported member");
+    let before = club.height;
+    club.switch_to(dctrl_proto::protocol_version::NEWEST, None);
     club.prices();
     let june = |height| {
         rows(

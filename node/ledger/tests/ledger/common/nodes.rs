@@ -80,14 +80,6 @@ pub(crate) fn sole_voter(seed: u8) -> Kind {
 }
 
 impl Federation {
-    /// So many nodes under protocol version 1, where a new node votes at once.
-    pub(crate) fn without_standbys(nodes: usize) -> Self {
-        Self::with(|genesis| {
-            genesis.rules = 1;
-            genesis.nodes.truncate(nodes);
-        })
-    }
-
     /// The report of a standby that has caught up, hears everybody and sees bitcoin.
     pub(crate) fn readiness(&self) -> NodeReady {
         let roster = self.roster();

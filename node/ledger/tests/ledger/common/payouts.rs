@@ -6,7 +6,6 @@ use bitcoin::bip32::{DerivationPath, Xpriv};
 use bitcoin::secp256k1::Secp256k1;
 use bitcoin::{Address, Network, Psbt, Transaction, consensus};
 use dctrl_ledger::query;
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     Copayer, Genesis, Member, MemberStatus, Outpoint, PaymentView, Payout, PayoutApprove,
     PayoutObserve, PayoutPropose, PayoutRecipient, PayoutRules, PayoutSign, PayoutState,
@@ -186,11 +185,17 @@ impl Federation {
         self.payout(&said.payout_id)
     }
 
+    pub(crate) fn only_payout(&self) -> Payout {
+        let [payout] = query::payouts(&self.state, 2, "")
+            .unwrap()
+            .rows
+            .try_into()
+            .unwrap();
+        payout
+    }
+
     /// Does what the nodes' workers do when a payout has six confirmations.
     pub(super) fn repeat_payout_votes(&mut self) {
-        if !Change::FinalMoney.is_in(query::meta(&self.state).rules) {
-            return;
-        }
         for payout in query::payouts(&self.state, 100, "").unwrap().rows {
             for vote in &payout.votes {
                 let (now, spend) = (self.payout(&payout.id), vote.spend.clone().unwrap());

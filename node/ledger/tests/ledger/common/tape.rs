@@ -16,6 +16,7 @@ pub(crate) const FOLDER_VARIABLE: &str = "DCTRL_TAPES";
 const TRANSACTIONS_MAX: usize = 10_000;
 
 /// The steps of one federation. They are written to a file when the federation is dropped.
+#[derive(Default)]
 pub(crate) struct Tape {
     file: Option<PathBuf>,
     record: Record,

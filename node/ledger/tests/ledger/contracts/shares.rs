@@ -9,7 +9,7 @@ use dctrl_proto::v1::{
 use serde_json::{Value, json};
 
 use crate::common::payouts::{CAROL, stranger, with_payouts};
-use crate::common::{ALICE, Federation, Key, NODES, OPERATOR, STAFF};
+use crate::common::{ALICE, Federation, Key, OPERATOR, STAFF};
 use crate::decisions::propose;
 use crate::sites::{OTTO, decide, owner};
 
@@ -163,23 +163,11 @@ fn who_loses_a_share_has_to_sign_that_and_finds_the_rest_on_the_tab() {
 }
 
 #[test]
-fn the_shares_of_a_released_genesis_become_contracts_with_protocol_version_1() {
-    let mut all = Federation::with(|genesis| {
-        founded(vec![row("hall", "alice", 200), row("", "stefan", 100)])(genesis);
-        (genesis.rules, genesis.sites) = (0, Vec::new());
-    });
-    sell(&mut all);
+fn the_shares_of_a_released_genesis_become_contracts_in_the_switch_block() {
+    let mut all = Federation::old("genesis shares");
     assert_eq!(contracts(&all), []);
-    for seed in NODES {
-        let request = dctrl_proto::protocol_version::approval(1);
-        let body = dctrl_proto::action::body(
-            &all.cluster,
-            request,
-            all.now_ms + 60_000,
-            &dctrl_proto::v1::NodeUpgrade { rules: 1 },
-        );
-        all.block(&[all.sign(seed, prost::Message::encode_to_vec(&body))]);
-    }
+    all.switch_to(dctrl_proto::protocol_version::NEWEST, None);
+    assert_eq!(contracts(&all).len(), 2);
     sell(&mut all);
     let hall = contracts(&all)
         .into_iter()
@@ -195,16 +183,6 @@ fn the_shares_of_a_released_genesis_become_contracts_with_protocol_version_1() {
         [600, 0, 0]
     );
     let notice = json!({"contract_id": hall.id});
-    assert_eq!(
-        all.says(ALICE, "contract.notice", &notice),
-        "contract.decided"
-    );
-    crate::limits::upgrade(&mut all);
-    assert_eq!(
-        all.says(ALICE, "contract.notice", &notice),
-        "contract.decided"
-    );
-    all.upgrade_to(dctrl_proto::protocol_version::NEWEST);
     assert_eq!(
         all.says(ALICE, "contract.notice", &notice),
         "contract.decided"

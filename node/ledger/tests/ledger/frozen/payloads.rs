@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use dctrl_ledger::wire;
+use dctrl_proto::protocol_version::{NEWEST, OLDEST};
 use dctrl_proto::v1;
 use prost::Message;
 
@@ -26,7 +27,7 @@ fn decode<M: Message + Default>(
 
 macro_rules! messages {
     ($($name:ident)*) => {
-        /// All that protocol version 1 decodes from outside.
+        /// Messages that the ledger decodes from outside.
         const MESSAGES: &[(&str, Decode)] = &[$((stringify!($name), decode::<v1::$name>)),*];
     };
 }
@@ -54,7 +55,7 @@ messages! {
     VisitBegin VisitEnd WebhookReport WebhookSet WebhookSwitch WebhookTake
 }
 
-/// Makes encoded messages from the fields of versions 0 and 1, with all kinds of oddities.
+/// Makes encoded messages from the fields of the oldest version, with all kinds of oddities.
 struct Inputs {
     dice: Dice,
     /// The number and the type of each field, by message.
@@ -82,7 +83,7 @@ fn delimited(number: usize, value: &[u8]) -> Vec<u8> {
 impl Inputs {
     fn new() -> Self {
         let mut fields: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for line in VERSIONS[..2].iter().flat_map(|table| table.lines()) {
+        for line in VERSIONS[0].lines() {
             let words: Vec<&str> = line.split(" of ").next().unwrap().split(' ').collect();
             if let [message, number, _, .., of_type] = words[..]
                 && message != "action"
@@ -164,65 +165,34 @@ impl Inputs {
 
 #[test]
 fn every_payload_is_read_or_refused_as_at_the_release() {
-    // Prost reads the newest fields, so it is the reference only while version 1 has them all.
-    let mut later = VERSIONS[2..].iter().flat_map(|table| table.lines());
-    let newest_has_more = later.any(|line| !line.starts_with("action "));
     let asks_prost = is_locked("prost", "0.14.4");
     let mut inputs = Inputs::new();
     let mut answers = Vec::new();
     for (name, decode) in MESSAGES {
         for _ in 0..500 {
             let bytes = inputs.next(name);
-            let [first, second, newest] =
-                [0, 1, u32::MAX].map(|version| decode(name, &bytes, Some(version)));
             if asks_prost {
-                let (prost, input) = (decode(name, &bytes, None), hex::encode(&bytes));
-                assert!(
-                    newest_has_more || second == prost,
-                    "{name} {input}: {second:?}, {prost:?}"
-                );
-                assert_eq!(newest.ok(), prost.ok(), "{name} {input}");
+                let [newest, prost] =
+                    [Some(NEWEST), None].map(|version| decode(name, &bytes, version).ok());
+                assert_eq!(newest, prost, "{name} {}", hex::encode(&bytes));
             }
-            answers
-                .extend([first, second].map(|answer| answer.map_or_else(|text| text, hex::encode)));
+            answers.push(decode(name, &bytes, Some(OLDEST)).map_or_else(|text| text, hex::encode));
         }
     }
-    assert_covers(
-        &answers,
-        &[
-            "invalid varint",
-            "invalid key value",
-            "invalid wire type value",
-            "invalid tag value",
-            "(expected Varint)",
-            "(expected LengthDelimited)",
-            "buffer underflow",
-            "delimited length exceeded",
-            "unexpected end group tag",
-            "not UTF-8",
-            "recursion limit reached",
-            "Product.price: ProductSet.product: ",
-        ],
-    );
-    assert_released(&answers, "50f0d3a996f992c7");
+    assert_covers(&answers, &["the bytes are damaged"]);
+    assert_released(&answers, "PAYLOADS");
 }
 
 #[test]
-fn a_field_of_a_later_version_is_dropped_even_if_it_is_damaged() {
-    let read = |bytes: &[u8], version| decode::<v1::SlotSet>("SlotSet", bytes, Some(version));
+fn an_unknown_field_is_dropped_and_a_damaged_one_is_refused() {
+    let read = |bytes: &[u8]| decode::<v1::SlotSet>("SlotSet", bytes, Some(OLDEST));
     let capacity = [key(4, 0), varint(9)].concat();
-    let with_version = [key(5, 0), varint(3), capacity.clone()].concat();
-    assert_eq!(read(&with_version, 0), Ok(capacity.clone()));
-    assert_eq!(read(&with_version, 1).unwrap().len(), with_version.len());
-    let damaged = [delimited(5, b"x"), capacity.clone()].concat();
-    assert_eq!(read(&damaged, 0), Ok(capacity));
     assert_eq!(
-        read(&damaged, 1).unwrap_err(),
-        "failed to decode Protobuf message: SlotSet.expected_version: \
-         invalid wire type: LengthDelimited (expected Varint)"
+        read(&[delimited(99, b"x"), capacity.clone()].concat()),
+        Ok(capacity.clone())
     );
     assert_eq!(
-        read(&damaged, 2).unwrap_err(),
+        read(&[delimited(5, b"x"), capacity].concat()).unwrap_err(),
         "the bytes are damaged or belong to another kind of message"
     );
 }

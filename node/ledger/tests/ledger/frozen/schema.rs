@@ -4,24 +4,18 @@ use std::collections::BTreeSet;
 
 use dctrl_proto::action::{ACTIONS, Restricted, Tag};
 
+use dctrl_proto::protocol_version::{NEWEST, OLDEST};
+
 use super::assert_released;
 
-/// What each protocol version added.
-pub(super) const VERSIONS: [&str; 5] = [
-    include_str!("../../../src/core/wire/version-0.txt"),
-    include_str!("../../../src/core/wire/version-1.txt"),
-    include_str!("../../../src/core/wire/version-2.txt"),
+/// All that the oldest protocol version knows, and what the next one adds.
+pub(super) const VERSIONS: [&str; 2] = [
     include_str!("../../../src/core/wire/version-3.txt"),
     include_str!("../../../src/core/wire/version-4.txt"),
 ];
 
 /// The digests of the tables of the released versions. A release adds one.
-const RELEASED: [&str; 4] = [
-    "16860a933162996f",
-    "28806ca7616fd1a0",
-    "f6c6e8dd0aa1b986",
-    "62c91b3b9e67ff82",
-];
+const RELEASED: [&str; 1] = ["SCHEMA"];
 
 /// What the ledger decodes from outside besides payloads.
 const ENVELOPES: [&str; 3] = ["SignedAction", "ActionBody", "Dispatch"];
@@ -35,8 +29,10 @@ fn the_table_of_a_released_version_never_changes() {
 
 #[test]
 fn each_version_has_exactly_the_actions_and_signers_of_its_table() {
-    for (version, table) in (0..).zip(VERSIONS) {
-        let actions = ACTIONS.iter().filter(|one| one.since_rules == version);
+    for (version, table) in (OLDEST..).zip(VERSIONS) {
+        let actions = ACTIONS
+            .iter()
+            .filter(|one| one.since_rules.max(OLDEST) == version);
         let actual = actions.map(|one| {
             let signers: Vec<_> = one.signers.iter().map(|role| format!("{role:?}")).collect();
             let (name, payload, signers) = (one.name, one.payload, signers.join(","));
@@ -52,9 +48,9 @@ fn each_version_has_exactly_the_actions_and_signers_of_its_table() {
             ),
         );
     }
-    let listed = |version| usize::try_from(version).unwrap() < VERSIONS.len();
-    assert!(
-        ACTIONS.iter().all(|one| listed(one.since_rules)),
+    assert_eq!(
+        (OLDEST..=NEWEST).count(),
+        VERSIONS.len(),
         "add a table for the new version"
     );
 }
@@ -64,7 +60,7 @@ fn each_version_has_exactly_the_actions_and_signers_of_its_table() {
 fn a_released_action_keeps_the_options_that_the_ledger_obeys() {
     let released = ACTIONS
         .iter()
-        .filter(|one| (one.since_rules as usize) < RELEASED.len());
+        .filter(|one| (one.since_rules.saturating_sub(OLDEST) as usize) < RELEASED.len());
     let options = released.map(|one| {
         let mut open_to = one.open_to.to_vec();
         open_to.retain(|it| *it != Restricted::PasswordSession);

@@ -32,8 +32,8 @@ fn kept_by(site: &str, nodes: &[&str]) -> Value {
     set
 }
 
-fn clubs(protocol_version: u32) -> Federation {
-    let mut all = founded(|genesis| genesis.rules = protocol_version);
+fn clubs() -> Federation {
+    let mut all = federation();
     all.announce();
     for (by, site) in [(OPERATOR, "hall"), (MALLORY, "south")] {
         all.does(by, "club.set", kept_by(site, &["node-0", "node-3"]));
@@ -44,11 +44,6 @@ fn clubs(protocol_version: u32) -> Federation {
         merged(enrol("south", "pupa"), json!({"details": sealed(&[0, 3])})),
     );
     all
-}
-
-fn upgrade(all: &mut Federation) {
-    all.upgrade_to(3);
-    all.wait(1);
 }
 
 fn sign_in(all: &mut Federation, by: u8, member_id: &str, key: u8) -> String {

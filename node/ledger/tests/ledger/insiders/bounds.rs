@@ -60,11 +60,9 @@ fn fob(site: &str, member: &str) -> Value {
 
 #[test]
 fn another_operators_machine_makes_way_for_a_new_site() {
-    let mut all = founded(|genesis| genesis.rules = 2);
+    let mut all = federation();
     all.does(MALLORY, "machine.set", machine("old", 100, "cellar"));
     let cellar = site("cellar", "hall");
-    assert_eq!(all.says(OPERATOR, "site.set", &cellar), "site.together");
-    all.upgrade_to(3);
     all.does(MALLORY, "machine.set", machine("new", 101, "cellar"));
     all.does(OPERATOR, "machine.set", machine("moved", 102, "attic"));
     assert_eq!(
@@ -138,18 +136,13 @@ fn what_others_send_to_a_site_neither_blocks_its_removal_nor_goes_to_a_namesake(
         ("asset.move", json!({"asset_id": "saw", "site_id": "yard"})),
         ("contract.propose", hosting()),
     ] {
-        let (mut all, yard) = (
-            founded(|genesis| genesis.rules = 2),
-            json!({"site_id": "yard"}),
-        );
+        let (mut all, yard) = (federation(), json!({"site_id": "yard"}));
         all.does(
             MALLORY,
             "asset.set",
             json!({"asset_id": "saw", "site_id": "south", "name": "Saw"}),
         );
         all.does(MALLORY, name, json);
-        assert_eq!(all.says(OTTO, "site.remove", &yard), "site.empty");
-        all.upgrade_to(3);
         all.does(OTTO, "site.remove", yard);
         assert_eq!(
             [OPERATOR, OTTO].map(|by| all.says(by, "site.set", &site("yard", ""))),
@@ -304,15 +297,13 @@ fn an_applicant_cannot_take_the_reference_of_a_member_who_is_being_imported() {
 
 #[test]
 fn a_namesake_of_a_site_gets_no_lightning_terms() {
-    for version in [2, NEWEST] {
-        let mut all = founded(|genesis| genesis.rules = version);
-        let terms = json!({"node": "node-0", "operator_id": "olga", "sites": ["hall", "yard"], "debt_sats_max": 10_000});
-        all.overrule(json!({"lightning": terms}));
-        all.does(OTTO, "site.remove", json!({"site_id": "yard"}));
-        if version == 2 {
-            all.upgrade_to(3);
-            all.does(MALLORY, "site.set", site("yard", ""));
-        }
+    let mut all = federation();
+    let terms = json!({"node": "node-0", "operator_id": "olga", "sites": ["hall", "yard"], "debt_sats_max": 10_000});
+    all.overrule(json!({"lightning": terms}));
+    all.does(OTTO, "site.remove", json!({"site_id": "yard"}));
+    let mut old = Federation::switched("lightning terms of a removed site");
+    old.does(MALLORY, "site.set", site("yard", ""));
+    for all in [all, old] {
         let (_, row) = all.state.scan(b"lightning-node/", None, 1).remove(0);
         assert_eq!(
             LightningNode::decode(&*row).unwrap().sites,

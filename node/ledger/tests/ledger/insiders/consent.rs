@@ -279,12 +279,7 @@ fn a_decision_undoes_what_a_site_has_done_to_a_member() {
 
 #[test]
 fn a_decision_undoes_a_takeover_from_before_the_upgrade() {
-    let mut all = founded(|genesis| genesis.rules = 1);
-    all.does(MALLORY, "club.set", club("south", 100_000_000));
-    all.does(MALLORY, "membership.set", enrol("south", "alice"));
-    all.does(MALLORY, "member.suspend", json!({"member_id": "alice"}));
-    all.upgrade_to(2);
-    all.wait(1);
+    let mut all = Federation::switched("member taken over");
     all.overrule(json!({"release": {"member_id": "alice", "site_id": "south"}}));
     assert_eq!(
         (all.balance("asset:dues:alice"), status(&all, "alice")),

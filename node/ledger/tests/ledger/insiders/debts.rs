@@ -184,10 +184,7 @@ fn false_cash_that_is_spent_makes_no_surplus() {
     all.does(MALLORY, "tab.cash", cash("alice", 3_000));
     let vend = crate::tabs::buy(&mut all).unwrap();
     all.finish(&vend, Outcome::Dispensed);
-    assert_eq!(
-        query::cover(&all.state).unwrap().surplus_sats,
-        SignedSats::ZERO
-    );
+    assert_eq!(query::cover(&all.state).surplus_sats, SignedSats::ZERO);
 }
 
 #[test]
@@ -327,38 +324,15 @@ fn a_machine_makes_no_lightning_debt_for_another_operator_on_its_word_alone() {
 }
 
 #[test]
-fn no_flood_of_transfers_keeps_an_upgrade_from_reading_the_whole_journal() {
-    let mut all = founded(|genesis| genesis.rules = 1);
-    all.does(MALLORY, "tab.cash", cash("pupa", 40_000));
-    all.does(MALLORY, "tab.cash", cash("cashier", 40_000));
-    let flood = |all: &mut Federation| {
-        let transfers = [(PUPA, "cashier"), (CASHIER, "pupa")]
-            .repeat(500)
-            .into_iter();
-        let actions: Vec<_> = transfers
-            .map(|(by, to)| all.written(by, "tab.transfer", &give(to, 1)))
-            .collect();
-        all.block(&actions);
-    };
-    flood(&mut all);
-    all.upgrade_to(2);
-    flood(&mut all);
+fn a_switch_reads_the_whole_of_a_long_journal() {
+    let mut all = Federation::switched("long journal");
     assert_eq!(all.says(OPERATOR, "tab.cash", &cash("bob", 1)), "");
     assert_eq!(all.unbacked("pupa") + all.unbacked("cashier"), 80_000);
 }
 
 #[test]
 fn a_role_from_before_the_upgrade_makes_nobody_responsible_for_anothers_site() {
-    let mut all = founded(|genesis| genesis.rules = 1);
-    all.does(
-        OPERATOR,
-        "site.grant",
-        roles("hall", "mallory", &["operator"]),
-    );
-    all.does(OPERATOR, "site.grant", roles("hall", "bob", &["staff"]));
-    all.does(BOB, "tab.cash", cash("alice", 7_000));
-    all.upgrade_to(2);
-    all.wait(1);
+    let all = Federation::switched("cash at a shared site");
     assert_eq!(
         ["olga", "mallory"].map(|id| all.debt_of(id).cash_sats.0),
         [7_000, 0]
@@ -379,19 +353,7 @@ fn a_sole_operator_has_no_limit_and_no_check_of_cover() {
 
 #[test]
 fn an_upgrade_finds_old_false_cash_wherever_it_went_and_leaves_room_for_honest_use() {
-    let mut all = founded(|genesis| genesis.rules = 1);
-    all.deposit(ALICE, 500_000);
-    for _ in 0..3 {
-        all.does(CASHIER, "tab.cash", cash("mallory", LIMIT));
-        all.wait(2 * DAY_MS);
-    }
-    all.does(MALLORY, "tab.transfer", give("pupa", 90_000));
-    all.does(PUPA, "refund.request", refund(90_000));
-    assert_eq!(all.admits(MALLORY, "payout.propose", &refunds()), Ok(()));
-    assert_eq!(query::cover(&all.state), None);
-
-    all.upgrade_to(2);
-    all.wait(1);
+    let mut all = Federation::switched("false cash");
     let debt = all.debt_of("mallory");
     assert_eq!(
         (debt.cash_sats, debt.limit_sats),

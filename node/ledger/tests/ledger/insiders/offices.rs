@@ -5,8 +5,8 @@ use super::*;
 const WAIVE: &str = "dues.decide";
 
 /// Bob is treasurer of the hall's club, and Nora owes it an invoice.
-fn with_treasurer(protocol_version: u32) -> Federation {
-    let mut all = founded(|genesis| genesis.rules = protocol_version);
+fn with_treasurer() -> Federation {
+    let mut all = federation();
     all.does(OPERATOR, "club.set", club("hall", 5_000));
     for id in ["bob", "nora"] {
         all.does(OPERATOR, "membership.set", enrol("hall", id));
@@ -30,7 +30,7 @@ fn holds_office(all: &mut Federation) -> [bool; 2] {
 
 #[test]
 fn a_ban_ends_an_office_at_once() {
-    let mut all = with_treasurer(NEWEST);
+    let mut all = with_treasurer();
     assert_eq!(holds_office(&mut all), [true; 2]);
     all.does(
         OPERATOR,
@@ -42,7 +42,7 @@ fn a_ban_ends_an_office_at_once() {
 
 #[test]
 fn an_office_lasts_to_the_end_of_the_notice() {
-    let mut all = with_treasurer(NEWEST);
+    let mut all = with_treasurer();
     all.does(BOB, "membership.end", json!({"member_id": "bob"}));
     assert_eq!(holds_office(&mut all), [true; 2]);
     all.wait(70 * DAY_MS);
@@ -51,15 +51,7 @@ fn an_office_lasts_to_the_end_of_the_notice() {
 
 #[test]
 fn the_upgrade_ends_the_offices_of_those_who_were_banned_before() {
-    let mut all = with_treasurer(1);
-    all.does(
-        OPERATOR,
-        "membership.end",
-        json!({"member_id": "bob", "ban": true}),
-    );
-    assert_eq!(holds_office(&mut all), [true; 2]);
-    all.upgrade_to(2);
-    all.wait(1);
+    let mut all = Federation::switched("banned treasurer");
     assert_eq!(holds_office(&mut all), [false; 2]);
 }
 

@@ -16,9 +16,8 @@ use crate::common::{absent, in_block};
 
 const SHARE: &str = "liability:share:mallory";
 
-fn shop(rules: u32) -> Federation {
+fn shop() -> Federation {
     let mut all = founded(|genesis| {
-        genesis.rules = rules;
         let share = Share {
             member_id: "mallory".into(),
             address: stranger(2),
@@ -46,6 +45,23 @@ fn pay(all: &mut Federation, address_index: u32, sats: u64) -> PaymentObserve {
     paid.outpoint.as_mut().unwrap().vout = all.height.try_into().unwrap();
     mine(all, &paid);
     paid
+}
+
+/// The last payment of a stored state, as [`pay`] has returned it.
+fn last_paid(all: &Federation) -> PaymentObserve {
+    let rows = dctrl_ledger::StateRead::scan(&all.state, b"payment/", None, usize::MAX);
+    let payments = rows
+        .iter()
+        .map(|(_, row)| <dctrl_proto::v1::Payment as prost::Message>::decode(&**row).unwrap());
+    let last = payments.max_by_key(|it| it.address_index).unwrap();
+    let vend = Vend {
+        address_index: last.address_index,
+        ..Vend::default()
+    };
+    PaymentObserve {
+        outpoint: last.outpoint,
+        ..payment(&vend, 0, last.amount_sats.0)
+    }
 }
 
 fn mine(all: &mut Federation, paid: &PaymentObserve) {

@@ -169,24 +169,6 @@ fn an_invoice_closes_with_its_quote_and_when_money_comes_on_the_chain() {
 }
 
 #[test]
-fn in_protocol_version_0_a_receipt_has_no_preimage() {
-    let mut federation = Federation::with(|genesis| genesis.rules = 0);
-    let vend = federation.dispatched();
-    let without = receipt_hash(
-        &federation
-            .receipt(&vend, Outcome::Dispensed)
-            .encode_to_vec(),
-    );
-    assert_eq!(federation.reports(&vend, Outcome::Dispensed, &vend.id), "");
-    assert_eq!(
-        query::machine(&federation.state, &"m1".into())
-            .unwrap()
-            .last_receipt_hash,
-        without
-    );
-}
-
-#[test]
 fn the_invoices_of_a_node_that_is_switched_off_or_gone_are_shown_no_more() {
     for leaves in [false, true] {
         let mut federation = taking(10_000);

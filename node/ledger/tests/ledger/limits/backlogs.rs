@@ -3,15 +3,16 @@
 use std::iter::once;
 
 use dctrl_ledger::{StateRead, audit, query};
-use dctrl_proto::protocol_version::NEWEST;
+use dctrl_proto::protocol_version::{NEWEST, OLDEST};
 use dctrl_proto::v1::{Door, PaymentState};
 use prost::Message;
 use serde_json::{Value, json};
 
-use super::records::{hall, upgrade, upgrade_unaudited};
+use super::records::hall;
 use super::{By, key_of, member};
 use crate::common::{Federation, NODES, OPERATOR, in_block, tip};
-use crate::sites::{BOB, grant, machine, two_sites, two_sites_with};
+use crate::released::states::STARTS;
+use crate::sites::{BOB, grant, machine, two_sites};
 use crate::tabs::{paying, top_up};
 
 /// The work of one queue and one sweep, with room for what else a block does.
@@ -31,7 +32,7 @@ fn listed(all: &Federation, door: &str) -> u32 {
 
 #[test]
 fn many_doors_of_a_large_club_get_their_lists_over_several_blocks() {
-    let mut all = hall(2);
+    let mut all = hall(NEWEST);
     members_with_fobs(&mut all, 1200);
     let doors: Vec<String> = (0..8).map(|number| format!("door-{number}")).collect();
     all.does_all(
@@ -61,7 +62,7 @@ fn many_doors_of_a_large_club_get_their_lists_over_several_blocks() {
 
 #[test]
 fn many_members_who_lose_their_role_leave_a_doors_list_over_several_blocks() {
-    take_the_role_from_many_members(2, &[]);
+    take_the_role_from_many_members(OLDEST, &[]);
     take_the_role_from_many_members(NEWEST, &["guest"]);
 }
 
@@ -140,10 +141,7 @@ fn a_flood_of_small_payments_does_not_hold_up_the_chains_tip() {
 
 #[test]
 fn an_upgraded_federation_builds_its_indexes_while_it_goes_on_working() {
-    let mut all = two_sites_with(|genesis| genesis.rules = 1);
-    let site = |number: usize| json!({"site": {"id": format!("room-{number:04}"), "name": "Room", "parent": "hall"}});
-    all.does_all(OPERATOR, "site.set", (0..9000).map(site));
-    upgrade(&mut all);
+    let mut all = Federation::from_state(STARTS.named("5000 sites"));
     let is_built =
         |all: &Federation| all.state.get(b"index-progress/sites-by-parent") == Some(Vec::new());
     let cash = json!({"member_id": "alice", "sats": 5000, "reason": "coins"});
@@ -151,7 +149,7 @@ fn an_upgraded_federation_builds_its_indexes_while_it_goes_on_working() {
     while !is_built(&all) {
         // One site that the build has passed goes, and one that it has not reached.
         let gone =
-            [blocks, 8999 - blocks].map(|number| json!({"site_id": format!("room-{number:04}")}));
+            [blocks, 999 - blocks].map(|number| json!({"site_id": format!("room-{number}")}));
         all.does_all(OPERATOR, "site.remove", gone.into_iter());
         if blocks == 0 {
             let refusal = all.admits(OPERATOR, "tab.cash", &cash).unwrap_err();
@@ -204,10 +202,7 @@ fn a_payment_that_is_withdrawn_while_the_recount_pauses_is_passed_over() {
 
 #[test]
 fn a_federation_that_skips_version_2_takes_no_cash_until_it_knows_its_debts() {
-    let mut all = two_sites_with(|genesis| genesis.rules = 1);
-    let site = |number: usize| json!({"site": {"id": format!("room-{number}"), "name": "Room", "parent": "hall"}});
-    all.does_all(OPERATOR, "site.set", (0..5000).map(site));
-    upgrade_unaudited(&mut all, NEWEST);
+    let mut all = Federation::from_state(STARTS.named("5000 sites"));
     all.unaudited(&[]);
     let cash = json!({"member_id": "bob", "sats": 5000, "reason": "coins"});
     let action = all.written(OPERATOR, "tab.cash", &cash);

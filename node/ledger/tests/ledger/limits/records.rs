@@ -2,15 +2,15 @@
 
 use dctrl_ledger::audience::Reader;
 use dctrl_ledger::{StateRead, admit, query};
-use dctrl_proto::action::body;
-use dctrl_proto::protocol_version::{NEWEST, approval};
+use dctrl_proto::protocol_version::{NEWEST, OLDEST};
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{Contract, GetContractRequest, NodeUpgrade, RefusalCode, VendState};
+use dctrl_proto::v1::{Contract, GetContractRequest, VendState};
 use prost::Message;
 use serde_json::{Value, json};
 
 use super::{By, key_of, member};
 use crate::common::{ALICE, Federation, NODES, OPERATOR, STAFF};
+use crate::released::states::STARTS;
 use crate::sites::owner;
 use crate::tabs::{DAY_MS, buy, cash};
 
@@ -22,25 +22,6 @@ pub(super) fn hall(version: u32) -> Federation {
         genesis.machines[0].site = "hall".into();
         genesis.policy.as_mut().unwrap().order_ms = 600_000;
     })
-}
-
-pub(crate) fn upgrade(all: &mut Federation) {
-    upgrade_unaudited(all, 2);
-}
-
-pub(super) fn upgrade_unaudited(all: &mut Federation, rules: u32) {
-    let approve = |node: &u8| {
-        let body = body(
-            &all.cluster,
-            approval(rules),
-            all.now_ms + 1000,
-            &NodeUpgrade { rules },
-        );
-        all.sign(*node, body.encode_to_vec())
-    };
-    let approvals: Vec<_> = NODES.iter().map(approve).collect();
-    all.unaudited(&approvals);
-    assert_eq!(query::meta(&all.state).rules, rules);
 }
 
 fn contract(all: &Federation, id: &str) -> Contract {
@@ -80,7 +61,7 @@ fn sign(all: &mut Federation, manager: usize, json: &Value, padding: usize) -> S
 
 #[test]
 fn a_contract_takes_neither_padded_nor_endless_signatures_but_all_that_it_needs() {
-    for version in [2, NEWEST] {
+    for version in [OLDEST, NEWEST] {
         sign_until_the_contract_is_full(version);
     }
 }
@@ -98,40 +79,21 @@ fn sign_until_the_contract_is_full(version: u32) {
 }
 
 #[test]
-fn an_honest_node_keeps_an_oversized_record_out_of_protocol_version_1() {
-    let mut all = hall(1);
-    let (_, json) = unsigned(&mut all);
-    for manager in 0..12 {
-        assert_eq!(sign(&mut all, manager, &json, 63_000), "");
-    }
-    let action = all.signed_with_padding(By::Name("manager-12"), "contract.sign", &json, 63_000);
-    let refusal = admit(&all.state, all.now_ms, &action).unwrap_err();
-    assert_eq!(
-        (refusal.code(), &*refusal.rule),
-        (RefusalCode::Exhausted, "limit.record")
-    );
-    assert_eq!(
-        all.unaudited(&[action]).receipts[0].refusal,
-        None,
-        "version 1 is as it was"
-    );
-}
-
-#[test]
 fn a_record_that_version_1_left_oversized_is_never_emitted_again() {
-    for version in [2, NEWEST] {
+    for version in [OLDEST, NEWEST] {
         upgrade_with_an_oversized_record(version);
     }
 }
 
 fn upgrade_with_an_oversized_record(version: u32) {
-    let mut all = hall(1);
-    let (id, json) = unsigned(&mut all);
-    for manager in 0..17 {
-        assert_eq!(sign(&mut all, manager, &json, 63_000), "");
+    let mut all = Federation::from_state(STARTS.named("oversized contract"));
+    if version > OLDEST {
+        all.upgrade_to(version);
     }
-    upgrade_unaudited(&mut all, version);
+    let (key, _) = all.state.scan(b"contract/", None, 1).remove(0);
+    let id = String::from_utf8(key[b"contract/".len()..].to_vec()).unwrap();
     let before = contract(&all, &id);
+    let json = json!({"contract_id": id, "version": 1, "digest": hex::encode(&before.proposed.as_ref().unwrap().digest)});
     assert_eq!(all.says(ALICE, "contract.sign", &json), "limit.record");
     assert_eq!(all.outputs().len(), 1, "only the block's own event");
     // The proposal's deadline would rewrite it, so that is suspended, and fires no more.
@@ -172,7 +134,7 @@ impl StateRead for Endless<'_> {
 
 #[test]
 fn an_action_that_would_read_without_end_is_stopped_and_refused() {
-    let mut all = hall(2);
+    let mut all = hall(NEWEST);
     let action = all.signed(
         By::Seed(OPERATOR),
         "site.remove",
@@ -193,7 +155,7 @@ fn an_action_that_would_read_without_end_is_stopped_and_refused() {
 
 #[test]
 fn a_machines_queue_is_short_and_who_pays_beyond_it_is_credited() {
-    for version in [2, NEWEST] {
+    for version in [OLDEST, NEWEST] {
         overfill_a_machines_queue(version);
     }
 }

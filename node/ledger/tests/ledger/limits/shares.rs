@@ -117,9 +117,9 @@ fn what_is_ordered_beyond_a_blocks_length_is_deferred_unread() {
 }
 
 #[test]
-fn protocol_version_1_defers_nothing_but_tells_the_node_what_an_action_costs() {
-    let mut all = Federation::with(|genesis| genesis.rules = 1);
-    let block = edits(&mut all, By::Seed(ALICE), 100);
+fn admission_tells_the_node_what_an_action_costs() {
+    let mut all = Federation::new();
+    let block = edits(&mut all, By::Seed(ALICE), 1);
     let before = all.state.clone();
     let admitted = dctrl_ledger::admit(&all.state, all.now_ms, &block[0]).unwrap();
     assert_eq!(admitted.signer.as_deref(), Some("member/alice"));
@@ -128,7 +128,6 @@ fn protocol_version_1_defers_nothing_but_tells_the_node_what_an_action_costs() {
     let twice = [block[0].clone(), block[0].clone()];
     let twice = dctrl_ledger::admit_all(&before, all.now_ms, &twice, &OneByOne);
     assert_eq!(twice, [Ok(admitted.clone()), Ok(admitted)]);
-    assert_eq!(all.unaudited(&block).receipts.len(), 100);
 }
 
 /// Lets nobody start expensive work once any has been charged.

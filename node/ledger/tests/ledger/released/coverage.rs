@@ -8,40 +8,40 @@ use dctrl_proto::action::ACTIONS;
 use super::format::{Step, path};
 use super::player::{Played, Player};
 
-/// The table of each deadline queue, and the protocol version that it is required from.
+/// The table of each deadline queue, and the first executed protocol version that has it.
 pub(super) const DEADLINES: [(&str, u32); 52] = [
-    ("asset-due/", 1),
-    ("contract-review/", 1),
-    ("deadline/", 1),
-    ("decision-due/", 1),
-    ("door-deadline/", 1),
-    ("dues-review/", 1),
-    ("lightning-deadline/", 1),
-    ("mail-end/", 1),
-    ("partner-deadline/", 1),
-    ("partner-look/", 1),
-    ("partner-month/", 1),
-    ("partner-rest/", 1),
-    ("payout-deadline/", 1),
-    ("price-list-turn/", 1),
-    ("program-more/", 1),
-    ("program-turn/", 1),
-    ("promise-due/", 1),
-    ("release-end/", 1),
-    ("report-month/", 1),
-    ("revoked-due/", 1),
-    ("allowance-deadline/", 2),
-    ("door-review-fob/", 2),
-    ("door-review-list/", 2),
-    ("door-review-member/", 2),
-    ("erasure-deadline/", 2),
-    ("lightning-unpaid/", 2),
-    ("machine-prices/", 2),
-    ("mail-news-end/", 2),
-    ("offer-deadline/", 2),
-    ("passage-expiry/", 2),
-    ("payment-recount/", 2),
-    ("text-key-deadline/", 2),
+    ("asset-due/", 3),
+    ("contract-review/", 3),
+    ("deadline/", 3),
+    ("decision-due/", 3),
+    ("door-deadline/", 3),
+    ("dues-review/", 3),
+    ("lightning-deadline/", 3),
+    ("mail-end/", 3),
+    ("partner-deadline/", 3),
+    ("partner-look/", 3),
+    ("partner-month/", 3),
+    ("partner-rest/", 3),
+    ("payout-deadline/", 3),
+    ("price-list-turn/", 3),
+    ("program-more/", 3),
+    ("program-turn/", 3),
+    ("promise-due/", 3),
+    ("release-end/", 3),
+    ("report-month/", 3),
+    ("revoked-due/", 3),
+    ("allowance-deadline/", 3),
+    ("door-review-fob/", 3),
+    ("door-review-list/", 3),
+    ("door-review-member/", 3),
+    ("erasure-deadline/", 3),
+    ("lightning-unpaid/", 3),
+    ("machine-prices/", 3),
+    ("mail-news-end/", 3),
+    ("offer-deadline/", 3),
+    ("passage-expiry/", 3),
+    ("payment-recount/", 3),
+    ("text-key-deadline/", 3),
     ("api-key-expiry/", 3),
     ("booking-due/", 3),
     ("booking-leaver/", 3),
@@ -64,8 +64,8 @@ pub(super) const DEADLINES: [(&str, u32); 52] = [
     ("withheld-deadline/", 3),
 ];
 
-/// The queues that are no longer used, each with the first protocol version without it.
-const RETIRED: [(&str, u32); 1] = [("program-more/", 2)];
+/// The queues in which only old states have deadlines.
+pub(super) const RETIRED: [&str; 1] = ["program-more/"];
 
 /// What the steps of one protocol version have shown.
 #[derive(Default)]
@@ -80,6 +80,9 @@ pub(super) struct Coverage {
 impl Coverage {
     /// Plays a step, and notes what it shows if it runs under `version`.
     pub(super) fn play(&mut self, player: &mut Player, step: &Step, version: u32) -> Played {
+        if !step.start.is_empty() {
+            return player.play(step);
+        }
         player.rewind(step.height);
         let counts = step.height > 0 && query::meta(&player.state).rules == version;
         let played = player.play(step);
@@ -116,8 +119,7 @@ impl Coverage {
             }
         }
         for (table, since) in DEADLINES {
-            let is_retired = RETIRED.iter().any(|it| it.0 == table && it.1 <= version);
-            if since <= version && !is_retired && !self.deadlines.contains(table) {
+            if since <= version && !RETIRED.contains(&table) && !self.deadlines.contains(table) {
                 gaps.push(format!("no deadline of {table} fires"));
             }
         }

@@ -4,9 +4,11 @@ use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 use dctrl_proto::action::signing_bytes;
-use dctrl_proto::v1::SignedAction;
+use dctrl_proto::protocol_version::OLDEST;
+use dctrl_proto::v1::{Genesis, SignedAction};
 use prost::Message;
 
+use super::states::STARTS;
 use crate::common::Key;
 
 /// How many bytes of each hash are kept.
@@ -50,6 +52,9 @@ pub(crate) struct Step {
     /// The step's refusals as text. The hash covers them; these explain a difference.
     #[prost(string, repeated, tag = "8")]
     pub(crate) refusals: Vec<String>,
+    /// Never stored. The step is not carried out, but results in these rows of [`STARTS`].
+    #[prost(uint32, repeated, tag = "9")]
+    pub(crate) start: Vec<u32>,
 }
 
 /// One transaction. Signatures do not compress, and Ed25519 is deterministic, so an action
@@ -75,11 +80,39 @@ pub(super) fn public_key(seed: u32) -> &'static [u8] {
 }
 
 #[allow(clippy::disallowed_methods, reason = "records are files")]
+pub(super) fn inflate(file: &Path) -> Vec<u8> {
+    miniz_oxide::inflate::decompress_to_vec(&std::fs::read(file).unwrap()).unwrap()
+}
+
+#[allow(clippy::disallowed_methods, reason = "records are files")]
 impl Record {
     pub(super) fn read(file: &Path) -> Self {
-        let deflated = std::fs::read(file).unwrap();
-        let bytes = miniz_oxide::inflate::decompress_to_vec(&deflated).unwrap();
-        Self::decode(bytes.as_slice()).unwrap()
+        Self::decode(inflate(file).as_slice()).unwrap()
+    }
+
+    /// The record of the oldest version. A history that began under an even older one starts with
+    /// the state in which it arrived.
+    pub(super) fn oldest() -> Self {
+        let recorded = Self::read(&path(&format!("rules-{OLDEST}"))).steps;
+        // The least height whose steps can be carried out in the present branch.
+        let (mut steps, mut test, mut first) = (Vec::new(), String::new(), 0);
+        for (at, mut step) in (0..).zip(recorded) {
+            if !step.test.is_empty() {
+                test = std::mem::take(&mut step.test);
+            }
+            if let Some(start) = STARTS.all.iter().find(|it| it.step == at) {
+                step.start.clone_from(&start.rows);
+                first = step.height + 1;
+            } else if step.height == 0 && Genesis::decode(&*step.genesis).unwrap().rules >= OLDEST {
+                first = 1;
+            } else if step.height < first || step.height == 0 {
+                first = u64::MAX;
+                continue;
+            }
+            step.test = std::mem::take(&mut test);
+            steps.push(step);
+        }
+        Self { steps }
     }
 
     pub(crate) fn write(&self, file: &Path) {

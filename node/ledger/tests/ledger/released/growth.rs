@@ -14,8 +14,8 @@ use dctrl_proto::v1::{LedgerMeta, SignedAction};
 use prost::Message;
 use serde_json::{Value, json};
 
-use super::coverage::DEADLINES;
-use super::format::{Record, Step, Transaction, path};
+use super::coverage::{DEADLINES, RETIRED};
+use super::format::{Record, Step, Transaction};
 use super::player::Player;
 use crate::clubs::sealed;
 use crate::common::{Federation, OPERATOR, STAFF};
@@ -212,21 +212,17 @@ fn subjects<'k>(
     actions.chain(fired.map(str::to_owned)).collect()
 }
 
-/// What was compared under a protocol version, and what read more next to the larger club. It ends
-/// early once the latter is enough.
+/// What was compared, and what read more next to the larger club. It ends early once the latter is
+/// enough. `planted` is changed in every state.
 fn compare(
-    version: u32,
+    planted: &ChangeSet,
     samples: usize,
     is_enough: impl Fn(&BTreeSet<String>) -> bool,
 ) -> (BTreeSet<String>, BTreeSet<String>) {
     let others = [2, 5].map(rows_of_other_club);
     let (mut compared, mut grown) = (BTreeSet::new(), BTreeSet::new());
     let (mut player, mut seen) = (Player::default(), BTreeMap::<String, usize>::new());
-    for step in Record::read(&path("rules-1"))
-        .steps
-        .iter()
-        .filter(|it| !it.is_admission)
-    {
+    for step in Record::oldest().steps.iter().filter(|it| !it.is_admission) {
         let receipts = player.play(step).receipts;
         let replaced = player
             .replaced()
@@ -244,13 +240,14 @@ fn compare(
             *count += 1;
             is_wanted |= *count <= most || is_missing;
         }
-        if !is_wanted {
+        if !is_wanted || step.height == 0 || !step.start.is_empty() {
             continue;
         }
         player.rewind(step.height);
-        // The step from version 0 reads all machines and slots once, to begin the reports.
+        // The first block reads all machines and slots once, to begin the reports.
         if player.state.get(b"report-day").is_some() {
-            let upgraded = under(version, &player.state);
+            let mut upgraded = under(NEWEST, &player.state);
+            upgraded.extend(planted.clone());
             let own = Changed::new(&player.state, &upgraded);
             let [small, large] = others.each_ref().map(|other| measure(step, &own, other));
             if large.0 > small.0 {
@@ -296,26 +293,21 @@ fn compare_samples(samples: &Samples) -> Vec<String> {
 #[test]
 #[ignore = "simulation"]
 fn no_action_and_no_deadline_reads_more_next_to_a_larger_club() {
-    let (mut compared, grown) = compare(NEWEST, SAMPLES, |_| false);
+    let (mut compared, grown) = compare(&ChangeSet::new(), SAMPLES, |_| false);
     compared.extend(inventory::iter::<Samples>().flat_map(compare_samples));
     assert!(grown.is_empty(), "{grown:#?}");
     let actions = ACTIONS.iter().map(|action| action.name);
-    // The queues of version 2 fire in the very block that fills them, and are compared with it.
-    let recorded = DEADLINES.iter().filter(|(_, since)| *since == 1);
-    let all = actions.chain(recorded.map(|(table, _)| *table));
+    let recorded = DEADLINES.iter().map(|(table, _)| *table);
+    let all = actions.chain(recorded.filter(|table| !RETIRED.contains(table)));
     let missing: Vec<&str> = all.filter(|name| !compared.contains(*name)).collect();
     assert_eq!(missing, [""; 0], "submit `Samples` for these");
 }
 
 #[test]
 #[ignore = "simulation"]
-fn the_comparison_notices_the_table_scans_of_protocol_version_1() {
-    let has_all = |grown: &BTreeSet<String>| {
-        let names = ["decision.propose", "door.set", "product.set", "site.set"];
-        names
-            .iter()
-            .all(|name| grown.iter().any(|one| one.contains(name)))
-    };
-    let (_, grown) = compare(1, 1, has_all);
-    assert!(has_all(&grown), "{grown:#?}");
+fn the_comparison_notices_a_table_scan() {
+    // A block has to walk the sites if their index is missing.
+    let planted = ChangeSet::from([(b"index-progress/sites-by-parent".to_vec(), None)]);
+    let (_, grown) = compare(&planted, 1, |grown| !grown.is_empty());
+    assert!(!grown.is_empty());
 }

@@ -6,6 +6,7 @@ use prost::Message;
 use ring::digest::{Context, SHA256};
 
 use super::format::{HASH_BYTES, Step, Transaction};
+use super::states::STARTS;
 
 /// A state, and the way back to each earlier height.
 #[derive(Default)]
@@ -20,7 +21,7 @@ pub(super) struct Played {
     pub(super) hash: Vec<u8>,
     /// For an admission, stand-ins that hold only the refusal.
     pub(super) receipts: Vec<Receipt>,
-    /// Nothing for an admission.
+    /// Nothing for an admission or a start.
     pub(super) applied: Option<Applied>,
 }
 
@@ -43,7 +44,28 @@ impl Player {
         }
     }
 
+    fn change(&mut self, changes: &ChangeSet) {
+        let before = |key: &Vec<u8>| (key.clone(), self.state.get(key));
+        self.undo.push(changes.keys().map(before).collect());
+        self.state.apply(changes);
+    }
+
+    /// Puts a stored state in the place of a block that can no longer be carried out.
+    fn start(&mut self, step: &Step) -> Played {
+        self.rewind(0);
+        self.undo.extend((0..step.height).map(|_| ChangeSet::new()));
+        self.change(&STARTS.rows(&step.start));
+        Played {
+            hash: step.hash.clone(),
+            receipts: Vec::new(),
+            applied: None,
+        }
+    }
+
     pub(super) fn play(&mut self, step: &Step) -> Played {
+        if !step.start.is_empty() {
+            return self.start(step);
+        }
         self.rewind(step.height);
         let signed: Vec<Vec<u8>> = step.transactions.iter().map(Transaction::signed).collect();
         if step.is_admission {
@@ -59,9 +81,7 @@ impl Player {
             };
             apply(&self.state, &block)
         };
-        let before = |key: &Vec<u8>| (key.clone(), self.state.get(key));
-        self.undo.push(applied.changes.keys().map(before).collect());
-        self.state.apply(&applied.changes);
+        self.change(&applied.changes);
         let receipts = applied.receipts.iter().map(Message::encode_to_vec);
         let roster = applied.next_roster.iter().map(Message::encode_to_vec);
         let deadline = applied.next_deadline_ms.map(|ms| ms.to_le_bytes().to_vec());

@@ -1,32 +1,12 @@
-//! Replays the records of protocol version 1 and later.
+//! Replays the records of the released protocol versions that are still executed.
 
 use super::coverage::{Coverage, list};
-use super::format::{Record, Step, path};
+use super::format::{Record, Step};
 use super::player::{Played, Player};
 
 #[test]
-fn blocks_of_protocol_version_1_give_what_they_gave_at_its_release() {
-    replay(1);
-}
-
-#[test]
-fn text_of_protocol_version_1_that_no_history_reaches_is_unchanged() {
-    assert_literals_remain(1);
-}
-
-#[test]
-fn blocks_of_protocol_version_2_give_what_they_gave_at_its_release() {
-    replay(2);
-}
-
-#[test]
-fn text_of_protocol_version_2_that_no_history_reaches_is_unchanged() {
-    assert_literals_remain(2);
-}
-
-#[test]
 fn blocks_of_protocol_version_3_give_what_they_gave_at_its_release() {
-    replay(3);
+    replay(3, &Record::oldest());
 }
 
 #[test]
@@ -52,12 +32,12 @@ fn assert_literals_remain(version: u32) {
 }
 
 /// Compares each step with the record, and checks that the record covers its version.
-fn replay(version: u32) {
-    let record = Record::read(&path(&format!("rules-{version}")));
+fn replay(version: u32, record: &Record) {
     let (mut player, mut coverage) = (Player::default(), Coverage::default());
     let (mut test, mut differences) = ("", Vec::new());
     // Blocks that build on one that differs would differ too, so they are skipped.
     let mut skip_above = u64::MAX;
+    let mut underdeclared = Vec::new();
     for step in &record.steps {
         if !step.test.is_empty() {
             test = &step.test;
@@ -67,6 +47,12 @@ fn replay(version: u32) {
         }
         skip_above = u64::MAX;
         let played = coverage.play(&mut player, step, version);
+        underdeclared.extend(
+            played
+                .applied
+                .iter()
+                .flat_map(|it| it.underdeclared.clone()),
+        );
         if played.hash != step.hash {
             let what = difference(step, &played);
             differences.push(format!("{test}, height {}: {what}", step.height));
@@ -80,6 +66,7 @@ fn replay(version: u32) {
         differences[..differences.len().min(40)].join("\n")
     );
     assert_eq!(coverage.gaps(version), [""; 0], "the record is incomplete");
+    crate::costs::assert_declared(&underdeclared);
 }
 
 fn difference(step: &Step, played: &Played) -> String {

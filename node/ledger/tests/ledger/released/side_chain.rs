@@ -23,8 +23,8 @@ fn readings(machine_id: &str, sensor: &str, time_ms: u64, count: usize) -> Readi
 }
 
 #[test]
-fn blocks_of_a_side_chain_give_what_they_gave_in_protocol_version_1() {
-    let federation = Federation::with(|genesis| genesis.rules = 1);
+fn blocks_of_a_side_chain_give_what_they_gave_when_it_was_founded() {
+    let federation = Federation::new();
     let chain = SideChain {
         id: vec![5; 32],
         nodes: query::roster(&federation.state).nodes,

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Parser, ValueEnum};
 use dctrl_consensus::{OrderRule, Profile};
-use dctrl_proto::protocol_version::NEWEST;
+use dctrl_proto::protocol_version::{NEWEST, OLDEST};
 use dctrl_sim::Rules;
 use dctrl_sim::grid::DEPTH_MAX;
 
@@ -28,8 +28,8 @@ pub(crate) struct Arguments {
     /// In the world of dues, the federation has no wallet, and everybody pays at the bank.
     #[arg(long)]
     pub(crate) no_bitcoin: bool,
-    /// The protocol version of the world of insiders. In version 1 it finds faults.
-    #[arg(long, default_value_t = NEWEST, value_parser = clap::value_parser!(u32).range(1..=i64::from(NEWEST)))]
+    /// The protocol version that the world of insiders begins with. Half of the older one's runs upgrade.
+    #[arg(long, default_value_t = NEWEST, value_parser = clap::value_parser!(u32).range(i64::from(OLDEST)..=i64::from(NEWEST)))]
     pub(crate) protocol_version: u32,
     /// In the whole system, a kill at every named crash point for each seed.
     #[arg(long)]

@@ -48,7 +48,7 @@ const EXCUSED: &[(&str, &str)] = &[
 const SURPLUS: &str = "account index-total debt unbacked partner";
 
 fn lowers_surplus(state: &MemoryState, changes: &ChangeSet) -> bool {
-    let surplus = |state: &dyn StateRead| query::cover(state).map(|it| it.surplus_sats);
+    let surplus = |state: &dyn StateRead| query::cover(state).surplus_sats;
     changes.keys().any(|key| lists(SURPLUS, key))
         && surplus(&Changed::new(state, changes)) < surplus(state)
 }

@@ -15,7 +15,7 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{denied, ensure, exists};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::identity::sites::rights;
 use crate::identity::{club_records, members, responsibility};
 
@@ -73,7 +73,7 @@ pub(super) fn plan(
 }
 
 pub(super) fn carry_out(scope: &mut Scope<'_>, mut membership: Membership) {
-    if scope.has(Change::MemberRecords) && membership.standing() != Standing::Applied {
+    if membership.standing() != Standing::Applied {
         let (id, site_id) = (&membership.member_id, membership.site_id.clone());
         membership.applied_ms = scope.time_ms();
         membership.is_waiting = clubs::page(scope, &site_id).is_full;
@@ -127,8 +127,7 @@ impl Action for MembershipApply {
         ensure(rights::is_shown(state, Some(id), &self.site_id), || {
             club_records::unknown(&self.site_id)
         })?;
-        if view.has(Change::NoBlocking)
-            && ELSEWHERE.holder(state, id).is_none()
+        if ELSEWHERE.holder(state, id).is_none()
             && let Some(operator_id) = sender(state, id, &self.site_id)
         {
             ELSEWHERE.require(view, &operator_id)?;
@@ -143,16 +142,14 @@ impl Action for MembershipApply {
 
     fn execute(self, membership: Membership, scope: &mut Scope<'_>, _: &Caller) -> String {
         let id = membership.member_id.clone();
-        if scope.has(Change::NoBlocking) {
-            match sender(scope, &id, &self.site_id) {
-                Some(operator_id) => ELSEWHERE.take(scope, &id, &operator_id),
-                None => ELSEWHERE.release(scope, &id),
-            }
+        match sender(scope, &id, &self.site_id) {
+            Some(operator_id) => ELSEWHERE.take(scope, &id, &operator_id),
+            None => ELSEWHERE.release(scope, &id),
         }
         carry_out(scope, membership);
         tell_if_waiting(scope, &id);
         let emails = PerDay::new(&id, "application", 2);
-        if scope.has(Change::MemberRecords) && emails.allows(&scope.view()) {
+        if emails.allows(&scope.view()) {
             emails.count(scope);
             officers::application(scope, &self.site_id, &id);
         }

@@ -13,7 +13,7 @@ use crate::club::{changes, contracts, member_records::history};
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, invalid, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::club_records;
 use crate::identity::members::{self, limits::PerDay};
@@ -80,11 +80,9 @@ pub(in crate::club::clubs) fn end_with(scope: &mut Scope<'_>, file: &mut File, l
         .iter_mut()
         .filter(|one| dues::day(&one.from_on) > last)
     {
-        if scope.has(Change::DatedChanges) {
-            let rebate = invoice.rebate_amount.saturating_sub(invoice.carried_amount);
-            file.membership.rebate_amount += rebate;
-            invoice.carried_amount += rebate;
-        }
+        let rebate = invoice.rebate_amount.saturating_sub(invoice.carried_amount);
+        file.membership.rebate_amount += rebate;
+        invoice.carried_amount += rebate;
         money::waive(scope, invoice, "The membership ends before.");
         file.membership.next_on = invoice.from_on.clone().min(file.membership.next_on.clone());
     }
@@ -160,8 +158,8 @@ fn require_last_day(
 }
 
 /// Neither side can put off the end for which the other has given notice.
-fn not_after_other_notice(scope: &Scope<'_>, member: &Membership, last: Day) -> Day {
-    let have_both = scope.has(Change::DatedChanges) && member.own_notice && member.club_notice;
+fn not_after_other_notice(member: &Membership, last: Day) -> Day {
+    let have_both = member.own_notice && member.club_notice;
     Day::parse(&member.last_on)
         .filter(|_| have_both)
         .map_or(last, |other| other.min(last))
@@ -170,7 +168,7 @@ fn not_after_other_notice(scope: &Scope<'_>, member: &Membership, last: Day) -> 
 /// Confirms a notice by email. There is a limit, because it can be withdrawn any number of times.
 fn confirm(scope: &mut Scope<'_>, member: &Membership, kind: MailKind) {
     let emails = PerDay::new(&member.member_id, "notice", 4);
-    if scope.has(Change::MoreEmails) && emails.allows(&scope.view()) {
+    if emails.allows(&scope.view()) {
         email::enqueue(
             scope,
             &member.member_id,
@@ -197,20 +195,18 @@ fn record(scope: &mut Scope<'_>, end: &MembershipEnd, member: &Membership, by_id
             ..MemberEvent::new(kind, &member.member_id, by_id)
         },
     );
-    if scope.has(Change::DatedChanges) {
-        for id in &member.family {
-            let mut one = tables::must(club_records::membership(scope, id));
-            if one.last_on.is_empty() {
-                one.last_on.clone_from(&member.last_on);
-                confirm(scope, &one, MailKind::Notice);
-            }
+    for id in &member.family {
+        let mut one = tables::must(club_records::membership(scope, id));
+        if one.last_on.is_empty() {
+            one.last_on.clone_from(&member.last_on);
+            confirm(scope, &one, MailKind::Notice);
         }
     }
 }
 
 /// Whether taking this member's notice back changes invoices that their household has got already.
-fn is_billed_anew(view: &View<'_>, member: &Membership) -> bool {
-    view.has(Change::DatedChanges) && !member.payer_id().is_empty() && !member.last_on.is_empty()
+fn is_billed_anew(member: &Membership) -> bool {
+    !member.payer_id().is_empty() && !member.last_on.is_empty()
 }
 
 /// Sets or removes the last day, and adjusts the invoices. `now` says who has given notice.
@@ -283,7 +279,7 @@ impl Action for MembershipEnd {
         if let Some(last) = Day::parse(&self.last_on).filter(|_| membership.standing().runs()) {
             require_last_day(view, caller, &membership, last)?;
         }
-        if self.withdraw && is_billed_anew(view, &membership) {
+        if self.withdraw && is_billed_anew(&membership) {
             changes::require_turn(view, &self.member_id, caller.member_id()?)?;
         }
         let given = if is_own {
@@ -309,10 +305,10 @@ impl Action for MembershipEnd {
         let by_id = &caller.signing_member().id;
         let is_withdrawn = !membership.own_notice && !membership.club_notice;
         if let Some(last) = Day::parse(&self.last_on).filter(|_| membership.standing().runs()) {
-            let last = not_after_other_notice(scope, &membership, last);
+            let last = not_after_other_notice(&membership, last);
             move_last_day(&self, scope, &membership, Some(last), by_id);
             return self.member_id.into();
-        } else if is_withdrawn && is_billed_anew(&scope.view(), &membership) {
+        } else if is_withdrawn && is_billed_anew(&membership) {
             move_last_day(&self, scope, &membership, None, by_id);
             return self.member_id.into();
         }
@@ -328,7 +324,7 @@ impl Action for MembershipEnd {
             }
         } else if file.membership.standing().runs() {
             let last = period_end(scope, (&file.club, file.today), &file.membership, true);
-            let last = not_after_other_notice(scope, &file.membership, last);
+            let last = not_after_other_notice(&file.membership, last);
             end_with(scope, &mut file, last);
         } else {
             status::enter(

@@ -14,7 +14,7 @@ use crate::club::{changes, contracts, dues, member_records::history};
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::members::suspension;
 use crate::identity::sites::{people, rights};
@@ -219,8 +219,7 @@ impl Action for MembershipSet {
             Plan::Offer(offer) => offers::save(scope, *offer),
             Plan::Enrol(enrolment) => {
                 // A whole imported list would otherwise stop working when its importer steps down.
-                if scope.has(Change::AuthorityEnds)
-                    && let Some(details) = &enrolment.details
+                if let Some(details) = &enrolment.details
                     && members::find(scope, &self.member_id).is_some()
                 {
                     persons::addresses::follow(scope, caller, &self.member_id, details);
@@ -376,9 +375,7 @@ impl Enrolment {
     }
 
     pub(super) fn carry_out(mut self, scope: &mut Scope<'_>, by_id: &MemberId) {
-        if scope.has(Change::MemberRecords) {
-            self.record(scope, by_id);
-        }
+        self.record(scope, by_id);
         let id = &self.membership.member_id;
         register(scope, id);
         let offered = Offer {
@@ -389,9 +386,7 @@ impl Enrolment {
         };
         offers::end(scope, &offered);
         scope.delete_if_present(clubs::applied_for(id));
-        if scope.has(Change::NoBlocking) {
-            super::apply::ELSEWHERE.release(scope, id);
-        }
+        super::apply::ELSEWHERE.release(scope, id);
         if let Some(row) = self.at_site {
             people::save(scope, row);
         }

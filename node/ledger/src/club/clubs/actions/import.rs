@@ -13,7 +13,6 @@ use crate::club::{
     clubs::{self, terms},
     dues::{self, issue},
 };
-use crate::core::scope::Change;
 use crate::core::{
     caller::Caller,
     ids,
@@ -100,7 +99,7 @@ fn membership(
     // Otherwise one member's bank transfers would pay another's dues.
     let holder = clubs::with_reference(view.state, &set.site_id, import.reference_number);
     // Anybody can apply, but an applicant has no invoice with that reference yet.
-    let gives_way = |one: &Membership| view.has(Change::NoBlocking) && one.next_on.is_empty();
+    let gives_way = |one: &Membership| one.next_on.is_empty();
     ensure(holder.as_ref().is_none_or(gives_way), || {
         exists(
             "membership.import",

@@ -13,7 +13,7 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, invalid, not_found, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::identity::sites::rights;
 use crate::identity::{club_records, nodes, persons};
 use crate::money::{exchange_rates::rates, wallet};
@@ -202,8 +202,7 @@ impl Action for ClubSet {
         )?;
         let all = club_records::memberships(state, &club.site_id);
         if (&before.currency, before.decimals) != (&club.currency, club.decimals) {
-            let has_books =
-                view.has(Change::WholeBooks) && treasury::is_in_use(state, &club.site_id);
+            let has_books = treasury::is_in_use(state, &club.site_id);
             require_currency(view, &club, !all.is_empty() || has_books)?;
         }
         for one in all.iter().filter(|one| one.standing().runs()) {
@@ -230,9 +229,7 @@ impl Action for ClubSet {
 
     fn execute(self, mut club: Club, scope: &mut Scope<'_>, _: &Caller) -> String {
         let before = club_records::find(scope, &club.site_id).unwrap_or_default();
-        if scope.has(Change::DatedChanges) {
-            follow_prices(&before, &mut club, scope.height());
-        }
+        follow_prices(&before, &mut club, scope.height());
         clubs::save(scope, club.clone());
         dues::review_club_soon(scope, &club.site_id);
         if before.keepers != club.keepers {

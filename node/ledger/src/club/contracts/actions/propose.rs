@@ -16,7 +16,7 @@ use crate::core::money::DAY_MS;
 use crate::core::personal::ActionTexts;
 use crate::core::refuse::{aborted, denied, ensure, exhausted, invalid, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::spent::Cap;
 use crate::core::{ids, wire};
 use crate::identity::club_records;
@@ -72,7 +72,7 @@ fn fresh(view: &View<'_>, caller: &Caller, terms: &ContractTerms) -> Result<Cont
         )
     })?;
     ids::require_free(contracts::find(view.state, &contract.id).is_none())?;
-    if view.has(Change::ContractLimits) && terms.kind() == ContractKind::Membership {
+    if terms.kind() == ContractKind::Membership {
         let open = contracts::offers(view.state, &terms.site_id, &terms.member_id).len();
         ensure(open < OFFERS_MAX, || {
             let message = format!(
@@ -138,8 +138,7 @@ impl Action for ContractPropose {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let (terms, document) = (self.terms.clone().unwrap_or_default(), document(caller));
-        let is_encrypted =
-            view.has(Change::EncryptedTexts) && dctrl_proto::text::is_encrypted(&terms.text);
+        let is_encrypted = dctrl_proto::text::is_encrypted(&terms.text);
         let is_fit = document.len()
             <= DOCUMENT_BYTES_MAX + usize::from(is_encrypted) * ENCRYPTION_BYTES
             && wire::decode("ContractTerms", &document, view.protocol_version)

@@ -11,7 +11,7 @@ use crate::club::contracts::{self, parties, review, terms};
 use crate::core::caller::Caller;
 use crate::core::refuse::{aborted, ensure, exhausted, exists, invalid};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, key_kinds};
 use crate::identity::club_records;
 
@@ -90,9 +90,7 @@ impl Action for ContractSign {
         ensure(!version.is_signed_by(&member_id), || {
             exists("contract.signed", "You have signed it already.")
         })?;
-        if view.has(Change::ContractLimits) {
-            require_room(view, caller, &contract, &version)?;
-        }
+        require_room(view, caller, &contract, &version)?;
         let MemberKey { kind, public, .. } =
             key_kinds::find(view.state, &caller.key).unwrap_or_default();
         version.signatures.push(ContractSignature {

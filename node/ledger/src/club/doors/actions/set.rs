@@ -6,9 +6,9 @@ use dctrl_proto::v1::{Door, DoorSet, Refusal};
 use crate::club::doors;
 use crate::core::caller::Caller;
 use crate::core::keys::text;
-use crate::core::refuse::{ensure, exhausted, invalid, precond};
+use crate::core::refuse::{ensure, invalid, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::machine_records;
 use crate::identity::responsibility::{self, quota::Quota};
@@ -67,7 +67,6 @@ impl Action for DoorSet {
             },
         )?;
         QUOTA.require(view, &responsibility::for_site(state, &machine.site))?;
-        legacy_limit(view)?;
         Ok(Door::default())
     }
 
@@ -105,20 +104,4 @@ impl Action for DoorSet {
         }
         door.machine_id.into()
     }
-}
-
-/// Before [`Change::OperatorQuotas`], the whole federation shared one limit.
-fn legacy_limit(view: &View<'_>) -> Result<(), Refusal> {
-    let count = || {
-        view.state
-            .scan(machine_records::DOORS, None, DOORS_MAX)
-            .len()
-    };
-    ensure(
-        view.has(Change::OperatorQuotas) || count() < DOORS_MAX,
-        || {
-            let message = format!("A federation has {DOORS_MAX} doors at most.");
-            exhausted("door.count", message)
-        },
-    )
 }

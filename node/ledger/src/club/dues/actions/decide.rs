@@ -9,7 +9,7 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::identity::club_records;
 use crate::identity::sites::rights;
 
@@ -46,7 +46,7 @@ impl Action for DuesDecide {
     ) -> String {
         let by = &caller.signing_member().id;
         if self.waive {
-            invoice.is_forgiven = scope.has(Change::DatedChanges);
+            invoice.is_forgiven = true;
             money::waive(scope, &mut invoice, &format!("Waived by {by}."));
         } else {
             invoices::write(scope, &mut invoice, MailKind::Invoice, today);

@@ -5,11 +5,11 @@ use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{Fob, FobAdd, Refusal, RefusalCode};
 
 use crate::StateRead;
-use crate::club::fobs::{self, FOBS_MAX, keys};
+use crate::club::fobs::{self, keys};
 use crate::core::caller::Caller;
-use crate::core::refuse::{ensure, exhausted, precond};
+use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
 use crate::identity::sites::rights;
 use crate::identity::{club_records, responsibility};
@@ -27,15 +27,12 @@ fn require_plan(view: &View<'_>, add: &FobAdd) -> Result<(), Refusal> {
             .eq(["member"])
             && !club_records::membership(state, id).is_ok_and(|one| one.standing().runs())
     };
-    ensure(
-        !(view.has(Change::FobsNeedPlan) && charges() && is_unbilled()),
-        || {
-            precond(
-                "fob.plan",
-                "They have no plan yet. Give them one first, or make them a guest.",
-            )
-        },
-    )
+    ensure(!(charges() && is_unbilled()), || {
+        precond(
+            "fob.plan",
+            "They have no plan yet. Give them one first, or make them a guest.",
+        )
+    })
 }
 
 impl Action for FobAdd {
@@ -93,7 +90,10 @@ impl Action for FobAdd {
             &self.fob_id,
         )?);
         fobs::QUOTA.require(view, &responsibility::for_site(state, &self.site_id))?;
-        legacy_limit(view, !gone.is_empty())?;
+        // Protocol version 3 counts this read towards the action's cost.
+        if gone.is_empty() {
+            fobs::count(state);
+        }
         Ok(gone)
     }
 
@@ -118,14 +118,4 @@ impl Action for FobAdd {
         );
         hex::encode(fob.id)
     }
-}
-
-/// Before [`Change::OperatorQuotas`], the whole federation shared one limit.
-fn legacy_limit(view: &View<'_>, replaces_one: bool) -> Result<(), Refusal> {
-    // Later versions read the count too, and that read is part of the action's cost.
-    let has_room = replaces_one || fobs::count(view.state) < FOBS_MAX;
-    ensure(has_room || view.has(Change::OperatorQuotas), || {
-        let message = format!("A federation has {FOBS_MAX} fobs at most.");
-        exhausted("fob.count", message)
-    })
 }

@@ -11,7 +11,7 @@ use crate::club::fobs::{self, keys};
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, exhausted, invalid, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::signatures::holds;
 use crate::core::{ids, public_key, tables};
 use crate::identity::sites::rights;
@@ -67,7 +67,7 @@ fn require_within(view: &View<'_>, fob: &Fob, sats: Sats, pay: &FobPay) -> Resul
             if chooses { "fob.new_pin" } else { "fob.pin" },
             "This takes a PIN.",
         );
-        if !secret_id.is_empty() || (chooses && view.has(Change::FobSecrets)) {
+        if !secret_id.is_empty() || chooses {
             PIN_SECRET_FIELD.clone_into(&mut refusal.field);
         }
         refusal

@@ -14,7 +14,7 @@ use crate::core::caller::Caller;
 use crate::core::money::DAY_MS;
 use crate::core::refuse::{ensure, exhausted, exists, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{public_key, tables};
 use crate::federation::decisions::effect;
 use crate::federation::decisions::open::{self, is_request, recovers};
@@ -95,7 +95,7 @@ impl Action for RecoveryRequest {
 
     fn execute(self, open: OpenDecision, scope: &mut Scope<'_>, caller: &Caller) -> String {
         let may_freeze = caller.require_key_for(MemberFreeze::ACTION, scope.time_ms());
-        if scope.has(Change::SpendingFreeze) && may_freeze.is_ok() {
+        if may_freeze.is_ok() {
             freeze::begin(scope, caller);
         }
         let id = open.id.clone();

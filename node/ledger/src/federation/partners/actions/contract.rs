@@ -7,7 +7,7 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, exhausted, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::federation::partners;
 use crate::identity::responsibility;
 use crate::identity::sites::rights;
@@ -38,8 +38,7 @@ impl Action for PartnerOpen {
             .iter()
             .filter(|id| operator_of(id) == operator_of(&self.site_id));
         // A handover can leave an operator with more, who must still be able to close them.
-        let is_closing = self.close && view.has(Change::NoBlocking);
-        ensure(is_closing || own.count() <= SITES_MAX, || {
+        ensure(self.close || own.count() <= SITES_MAX, || {
             exhausted(
                 "partner.sites",
                 format!("{SITES_MAX} sites are open at most: open one that is above others."),

@@ -9,7 +9,7 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::money::SATS_MAX;
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::federation::partners::catch_up::{self, Direction};
 use crate::federation::partners::origin::{self, Proven};
 use crate::federation::partners::{self, calls, guests, messages, money};
@@ -30,9 +30,6 @@ pub(in crate::federation::partners) fn carry_out(
                 (offer.credit_sats_max, offer.address) = (Sats::ZERO, String::new());
             }
             partner.theirs = Some(offer);
-            if !partner.is_in_force() && !scope.has(Change::BoundedWork) {
-                guests::legacy_end_all(scope, partner);
-            }
             return is_fit;
         }
         Some(Kind::Member(reported)) => return guests::update(scope, partner, reported, source),

@@ -4,7 +4,7 @@ use dctrl_proto::v1::partner_letter::Kind;
 use dctrl_proto::v1::{HistoryRequest, Partner, PartnerHistory, PartnerLetter};
 
 use crate::StateRead;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::tables;
 
 /// By partner, direction and number.
@@ -43,9 +43,7 @@ pub(crate) fn remember(
         Some(Kind::Offer(_) | Kind::Transfer(_) | Kind::Statement(_)) => {}
         _ => return,
     }
-    if scope.has(Change::CatchingUp) {
-        scope.put(key(partner, direction, message.number), &message);
-    }
+    scope.put(key(partner, direction, message.number), &message);
 }
 
 pub(super) fn page(

@@ -10,7 +10,7 @@ use prost::Message;
 use crate::StateRead;
 use crate::core::keys::text;
 use crate::core::money::SATS_MAX;
-use crate::core::scope::{Change, Scope};
+use crate::core::scope::Scope;
 use crate::core::{ids, tables};
 use crate::federation::partners::{guests, messages, money, visits};
 
@@ -100,10 +100,7 @@ pub(crate) fn set_off(
     sats: Sats,
 ) -> Sats {
     let key = key(partner, member_id);
-    let found = scope
-        .has(Change::CatchingUp)
-        .then(|| tables::read::<LostMoney>(scope, &key));
-    let Some(mut lost) = found.flatten() else {
+    let Some(mut lost) = tables::read::<LostMoney>(scope, &key) else {
         return Sats::ZERO;
     };
     let part = match visits::find(scope, &partner.id, member_id) {
@@ -118,9 +115,7 @@ pub(crate) fn set_off(
 /// From now on, what comes home is the member's own money.
 pub(crate) fn forget_claim(scope: &mut Scope<'_>, partner: &Partner, member_id: &MemberId) {
     let key = key(partner, member_id);
-    if scope.has(Change::CatchingUp)
-        && let Some(lost) = tables::read::<LostMoney>(scope, &key)
-    {
+    if let Some(lost) = tables::read::<LostMoney>(scope, &key) {
         scope.put(key, &LostMoney { claimed: 0, ..lost });
     }
 }

@@ -9,7 +9,7 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{aborted, ensure, unauth};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::federation::side_chains;
 use crate::identity::nodes::consensus;
 
@@ -58,11 +58,7 @@ impl Action for ChainsAnchor {
         // This bounds what a side chain adds to the state; half of the pause leaves room for
         // clocks. The guard cannot tell: before an action is ordered it knows only the last block's
         // time.
-        let interval_s = if scope.has(Change::BoundedWork) {
-            side_chains::anchors::interval_s(scope, &chain)
-        } else {
-            chain.anchor_s
-        };
+        let interval_s = side_chains::anchors::interval_s(scope, &chain);
         let pause_ms = 500 * u64::from(interval_s);
         if chain
             .anchor
@@ -71,9 +67,7 @@ impl Action for ChainsAnchor {
         {
             return String::new();
         }
-        if scope.has(Change::BoundedWork) {
-            side_chains::anchors::count(scope, &chain);
-        }
+        side_chains::anchors::count(scope, &chain);
         scope.put(anchor_key(&chain.name, anchor.height).into_bytes(), &anchor);
         chain.anchor = Some(anchor);
         side_chains::save(scope, chain)

@@ -5,12 +5,12 @@ use dctrl_proto::side;
 use dctrl_proto::v1::{ChainsCreate, Refusal, SideChain};
 
 use crate::core::caller::Caller;
-use crate::core::refuse::{ensure, exhausted, invalid};
+use crate::core::refuse::{ensure, invalid};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::federation::side_chains;
-use crate::federation::side_chains::{ALL_MAX, FOUNDED, RUNNING, RUNNING_MAX};
+use crate::federation::side_chains::{FOUNDED, RUNNING};
 use crate::identity::sites::rights;
 use crate::identity::{nodes, responsibility};
 
@@ -58,7 +58,6 @@ impl Action for ChainsCreate {
         for quota in [&RUNNING, &FOUNDED] {
             quota.require(view, &responsibility::for_site(state, &self.site_id))?;
         }
-        legacy_limit(view, running.len())?;
         let shares = |other: &SideChain| {
             own.iter()
                 .any(|one| other.names().contains(&nodes::row(one).name.as_str()))
@@ -84,11 +83,7 @@ impl Action for ChainsCreate {
             } else {
                 self.anchor_s
             },
-            rules: if view.has(Change::BoundedWork) {
-                view.protocol_version
-            } else {
-                0
-            },
+            rules: view.protocol_version,
             ..SideChain::default()
         })
     }
@@ -103,16 +98,4 @@ impl Action for ChainsCreate {
         }
         side_chains::save(scope, chain)
     }
-}
-
-/// Before [`Change::OperatorQuotas`], the whole federation shared one limit.
-fn legacy_limit(view: &View<'_>, running: usize) -> Result<(), Refusal> {
-    let founded = || tables::walk(view.state, side_chains::CHAINS).count();
-    let has_room =
-        view.has(Change::OperatorQuotas) || (running < RUNNING_MAX && founded() < ALL_MAX);
-    ensure(has_room, || {
-        let message =
-            format!("{RUNNING_MAX} further chains run at most, and {ALL_MAX} are ever founded.");
-        exhausted("chain.count", message)
-    })
 }

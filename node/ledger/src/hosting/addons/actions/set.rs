@@ -6,9 +6,9 @@ use dctrl_proto::v1::{Addon, AddonSet, Refusal, SiteId};
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, exhausted};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
-use crate::hosting::addons::{self, ALL_MAX, releases, rollout};
+use crate::hosting::addons::{self, releases, rollout};
 use crate::hosting::{authority, files};
 use crate::identity::sites::{self, rights};
 use crate::identity::{members, nodes, responsibility};
@@ -39,7 +39,6 @@ impl Action for AddonSet {
             top(&self.site_id),
         );
         let has_room = all.iter().filter(|one| top(&one.site_id) == own).count() < AT_A_SITE_MAX;
-        legacy_limit(view, has_room, all.len())?;
         ensure(has_room, || {
             let message =
                 format!("A site and all below it can have {AT_A_SITE_MAX} add-ons at most.");
@@ -81,15 +80,4 @@ impl Action for AddonSet {
         }
         id
     }
-}
-
-/// Before [`Change::OperatorQuotas`], the whole federation shared one limit.
-fn legacy_limit(view: &View<'_>, site_has_room: bool, count: usize) -> Result<(), Refusal> {
-    let has_room = site_has_room && count < ALL_MAX;
-    ensure(view.has(Change::OperatorQuotas) || has_room, || {
-        let message = format!(
-            "A site and all below it have {AT_A_SITE_MAX} add-ons at most, and a federation {ALL_MAX}."
-        );
-        exhausted("addon.count", message)
-    })
 }

@@ -6,7 +6,7 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{denied, ensure, not_found, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::hosting::addons::{releases, rollout};
 use crate::hosting::authority;
 
@@ -29,19 +29,17 @@ impl Action for ReleaseUndo {
         ensure(release.state() != ReleaseState::RolledBack, || {
             precond("release.state", "It is rolled back already.")
         })?;
-        if view.has(Change::AuthorityEnds) {
-            let reached = rollout::reached(view.state, &release);
-            let may = reached.is_empty()
-                || reached
-                    .iter()
-                    .any(|one| authority::has_publisher(view, one));
-            ensure(may, || {
-                denied(
-                    "release.publisher",
-                    "You no longer publish for any site that runs this release. Ask its operator.",
-                )
-            })?;
-        }
+        let reached = rollout::reached(view.state, &release);
+        let may = reached.is_empty()
+            || reached
+                .iter()
+                .any(|one| authority::has_publisher(view, one));
+        ensure(may, || {
+            denied(
+                "release.publisher",
+                "You no longer publish for any site that runs this release. Ask its operator.",
+            )
+        })?;
         Ok(release)
     }
 

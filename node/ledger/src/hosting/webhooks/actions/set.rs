@@ -12,9 +12,7 @@ use crate::core::caller::Caller;
 use crate::core::money::DAY_MS;
 use crate::core::refuse::{ensure, exhausted, exists, invalid, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
-use crate::core::tables;
-use crate::hosting::webhooks::ALL_MAX;
+use crate::core::scope::{Scope, View};
 use crate::hosting::{authority, webhooks};
 use crate::identity::responsibility;
 use crate::identity::sites::rights;
@@ -74,10 +72,7 @@ impl Action for WebhookSet {
         let mut hook = before.unwrap_or_else(|| create(scope, self.site_id, self.id));
         if !self.senders.is_empty() && self.senders != hook.senders {
             let replaced = std::mem::replace(&mut hook.senders, self.senders);
-            if scope.has(Change::WebhookSecretOverlap) {
-                (hook.previous_senders, hook.previous_until_ms) =
-                    (replaced, scope.time_ms() + DAY_MS);
-            }
+            (hook.previous_senders, hook.previous_until_ms) = (replaced, scope.time_ms() + DAY_MS);
         }
         // Another receiver must not get signatures that the old one would accept.
         if hook.url != self.url {
@@ -101,7 +96,6 @@ pub(super) fn require_kind(hook: &Webhook, is_chat: bool) -> Result<(), Refusal>
 pub(super) fn require_room(view: &View<'_>, site_id: &SiteId) -> Result<(), Refusal> {
     webhooks::QUOTA.require(view, &responsibility::for_site(view.state, site_id))?;
     let has_room = webhooks::at(view.state, site_id).len() < AT_A_SITE_MAX;
-    legacy_limit(view, has_room)?;
     ensure(has_room, || {
         let message = format!("A site can have {AT_A_SITE_MAX} webhooks at most.");
         exhausted("webhook.count", message)
@@ -121,15 +115,4 @@ pub(super) fn create(scope: &mut Scope<'_>, site_id: SiteId, id: String) -> Webh
     // Avoid reusing the turn numbers of an earlier webhook with this name.
     fresh.turn = scope.height() << 20;
     fresh
-}
-
-/// Before [`Change::OperatorQuotas`], the whole federation shared one limit.
-fn legacy_limit(view: &View<'_>, site_has_room: bool) -> Result<(), Refusal> {
-    let count = || tables::walk(view.state, webhooks::WEBHOOKS).count();
-    let has_room = view.has(Change::OperatorQuotas) || (site_has_room && count() < ALL_MAX);
-    ensure(has_room, || {
-        let message =
-            format!("A site has {AT_A_SITE_MAX} webhooks at most, and a federation {ALL_MAX}.");
-        exhausted("webhook.count", message)
-    })
 }

@@ -5,7 +5,7 @@ use dctrl_proto::v1::{KeyKind, KeyRevoke, Member, Refusal};
 use crate::core::caller::{self, Caller};
 use crate::core::refuse::{ensure, not_found, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{decided, ids, recovery};
 use crate::identity::members;
 use crate::identity::nodes::server_keys;
@@ -31,8 +31,7 @@ impl Action for KeyRevoke {
         if caller.key[..] != self.key[..] && caller::limits(&member, &self.key).is_none() {
             members::limits::require_unfrozen(view, caller)?;
         }
-        let is_protected = view.has(Change::Succession)
-            && !self.force
+        let is_protected = !self.force
             && members::all_keys(&member).any(|key| *key == self.key)
             && server_keys::is_on_a_server(view.state, &self.key);
         ensure(!is_protected, || {

@@ -12,7 +12,7 @@ use crate::core::caller::{Caller, MEMBER_ROLES, Principal, has_role};
 use crate::core::personal::{ActionTexts, TextUse};
 use crate::core::refuse::{denied, ensure, exists, invalid, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::wording::quoted;
 use crate::core::{former_keys, ids, public_key};
 use crate::identity::members::change::Update;
@@ -95,16 +95,13 @@ impl Action for MemberSet {
                 .map(|one| one.name.clone())
                 .unwrap_or_default();
         }
-        if view.has(Change::CheckedMemberChanges) {
-            require_alone(before.as_ref(), &member)?;
-            rights::require_at_home(view.state, caller, Self::ACTION, &member.id)?;
-            if !member.name.is_empty() && before.as_ref().is_none_or(|one| one.name != member.name)
-            {
-                ids::member_name(view.protocol_version, "member.name", &member.name)?;
-            }
-            if before.is_none() {
-                public_key::check_harmless("member.key", &member.key)?;
-            }
+        require_alone(before.as_ref(), &member)?;
+        rights::require_at_home(view.state, caller, Self::ACTION, &member.id)?;
+        if !member.name.is_empty() && before.as_ref().is_none_or(|one| one.name != member.name) {
+            ids::member_name("member.name", &member.name)?;
+        }
+        if before.is_none() {
+            public_key::check_harmless("member.key", &member.key)?;
         }
         let home = home(view, caller, self, before.is_none())?;
         // Members change their further keys themselves.

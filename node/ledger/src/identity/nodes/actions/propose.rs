@@ -45,8 +45,8 @@ impl Action for NodePropose {
         })?;
         nodes::require_free(view, &change)?;
         let before = nodes::everybody(view.state);
-        let next = nodes::applied_to(&before, &change, view.next_seat, view.protocol_version)?;
-        nodes::require_enough(&before, &next, change.force, view.protocol_version)?;
+        let next = nodes::applied_to(&before, &change, view.next_seat)?;
+        nodes::require_enough(&before, &next)?;
         if let Some(Kind::Remove(NodeRemove { key, .. }) | Kind::Replace(NodeReplace { key, .. })) =
             &change.kind
             && !change.force

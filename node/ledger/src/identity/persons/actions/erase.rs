@@ -11,7 +11,7 @@ use crate::StateRead;
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::persons::{self, custodians};
 use crate::identity::sites::{people, rights};
@@ -99,16 +99,12 @@ impl Action for PersonErase {
                 precond("person.password", message)
             },
         )?;
-        if view.has(Change::Erasure) {
-            erasure(view.state, caller, &member.id).require_allowed(view, &member.id)?;
-        }
+        erasure(view.state, caller, &member.id).require_allowed(view, &member.id)?;
         Ok(member)
     }
 
     fn execute(self, mut member: Member, scope: &mut Scope<'_>, caller: &Caller) -> String {
-        if scope.has(Change::MemberRecords) {
-            erase_duplicates(scope, caller, &self.member_id);
-        }
+        erase_duplicates(scope, caller, &self.member_id);
         let before = persons::person(scope, &self.member_id);
         // Earlier versions of the details may have been encrypted for any custodian.
         if before.details.is_some() {
@@ -134,10 +130,8 @@ impl Action for PersonErase {
                 ..before
             },
         );
-        if scope.has(Change::Erasure) {
-            erasure(scope, caller, &member.id).carry_out(scope, &member.id, is_whole);
-            member.keys.iter_mut().for_each(|key| key.label.clear());
-        }
+        erasure(scope, caller, &member.id).carry_out(scope, &member.id, is_whole);
+        member.keys.iter_mut().for_each(|key| key.label.clear());
         if is_whole {
             members::save(
                 scope,

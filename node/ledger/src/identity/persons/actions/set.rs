@@ -12,7 +12,7 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{denied, ensure, invalid};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::identity::persons::{self, addresses, custodians};
 use crate::identity::{club_records, members, responsibility, sites::rights};
 
@@ -52,15 +52,13 @@ pub(crate) fn keep_sealed(
 ) {
     addresses::record(scope, member_id, club);
     let mut before = persons::person(scope, member_id);
-    if scope.has(Change::ClubMandates) {
-        if let Some(site_id) = club {
-            before.writing_site_id.clone_from(site_id);
-            before.club_sealed.clear();
-        } else if !before.is_unconfirmed {
-            before.club_sealed = before.details.take().unwrap_or_default().sealed;
-        }
-        before.is_unconfirmed = club.is_none();
+    if let Some(site_id) = club {
+        before.writing_site_id.clone_from(site_id);
+        before.club_sealed.clear();
+    } else if !before.is_unconfirmed {
+        before.club_sealed = before.details.take().unwrap_or_default().sealed;
     }
+    before.is_unconfirmed = club.is_none();
     persons::save(
         scope,
         &Person {
@@ -89,8 +87,7 @@ pub(crate) fn change_club(scope: &mut Scope<'_>, before: &Membership, now: &Memb
 
 /// A former club keeps its records, but must not redirect the email of another operator's member.
 fn require_not_moved(view: &View<'_>, caller: &Caller, id: &MemberId) -> Result<(), Refusal> {
-    let has_moved = view.has(Change::AuthorityEnds)
-        && caller.member_id()? != id
+    let has_moved = caller.member_id()? != id
         && club_records::membership(view.state, id).is_ok_and(|one| {
             let operator_id = responsibility::for_member(view.state, id);
             one.standing().has_ended()
@@ -149,7 +146,7 @@ impl Action for PersonSet {
     ) -> String {
         addresses::follow(scope, caller, &self.member_id, &details);
         keep_sealed(scope, &self.member_id, details, club.as_ref());
-        if scope.has(Change::AuthorityEnds) && caller.member_id() == Ok(&self.member_id) {
+        if caller.member_id() == Ok(&self.member_id) {
             // The club may be behind an everyday key.
             let club = caller
                 .is_everyday

@@ -7,7 +7,7 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::identity::responsibility;
 use crate::identity::sites::{self, keys, people, records, rights};
 
@@ -50,9 +50,7 @@ impl Action for SiteRemove {
             row.roles.clear();
             people::save(scope, row);
         }
-        if scope.has(Change::NoBlocking) {
-            sites::reserved::before_removal(scope, &site.id);
-        }
+        sites::reserved::before_removal(scope, &site.id);
         scope.delete(keys::site(&site.id));
         sites::QUOTA.release(scope, &site.id);
         responsibility::forget_site(scope, &site.id);
@@ -69,7 +67,7 @@ fn blocking_records(view: &View<'_>, site_id: &SiteId) -> Vec<String> {
     let mut all: Vec<_> = view
         .features()
         .flat_map(|it| it.blocks_site_removal)
-        .filter(|it| it.reserves.is_none() || !view.has(Change::NoBlocking))
+        .filter(|it| it.reserves.is_none())
         .collect();
     all.sort_by_key(|blocker| blocker.position);
     all.iter()

@@ -7,7 +7,7 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{denied, ensure, exhausted, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::identity::machine_records;
 use crate::identity::responsibility;
 use crate::identity::sites::{self, lineage, people, rights};
@@ -78,7 +78,7 @@ impl Action for SiteSet {
 /// A machine that another operator has put there is no such claim, and makes way for the site.
 fn require_unclaimed(view: &View<'_>, caller: &Caller, site: &Site) -> Result<(), Refusal> {
     let (state, mut creator) = (view.state, None);
-    if view.has(Change::NoBlocking) && responsibility::is_enforced(view) {
+    if responsibility::is_enforced(view) {
         let operator_id = responsibility::for_action(state, caller, &site.parent);
         sites::reserved::require_free(view, &site.id, &operator_id)?;
         creator = Some(operator_id);

@@ -8,7 +8,7 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, not_found};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::identity::nodes;
 use crate::identity::persons::{self, custodians};
 
@@ -26,7 +26,7 @@ impl Action for MailChoose {
             let is_named =
                 || custodians::is_among(&custodians::of_member(view.state, &self.member_id), &node);
             let keeps = custodians::was_given(view, &node, custodians::wraps(&person), Vec::new)
-                && (!view.has(Change::CustodyEnds) || is_named());
+                && is_named();
             ensure(keeps, || {
                 not_found("person", "This node has no address of that member.")
             })?;

@@ -7,7 +7,7 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, invalid};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::identity::club_records;
 use crate::identity::sites::rights;
 use crate::jobs::email;
@@ -35,7 +35,7 @@ impl Action for MailTemplateSet {
         rights::site(view.state, caller, Self::ACTION, &self.site_id)?;
         let club = club_records::require(view.state, &self.site_id)?;
         let template = self.template.clone().unwrap_or_default();
-        if view.has(Change::CheckedPlaceholders) && !template.text.is_empty() {
+        if !template.text.is_empty() {
             template.without_fields(&club).check_placeholders()?;
         }
         Ok(template)

@@ -4,9 +4,9 @@ use dctrl_proto::action::Role;
 use dctrl_proto::v1::{AllowedAddress, PayoutAllow, Refusal};
 
 use crate::core::caller::Caller;
-use crate::core::refuse::{denied, ensure, exhausted, exists, not_found};
+use crate::core::refuse::{denied, ensure, exists, not_found};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{address, ids, tables};
 use crate::identity::responsibility::{self, quota::Quota};
 use crate::money::payouts::{self, keys};
@@ -55,9 +55,6 @@ impl Action for PayoutAllow {
         ensure(!known, || {
             exists("payout.allow_list", "The address is on the list.")
         })?;
-        if !view.has(Change::OperatorQuotas) {
-            return legacy_limit(view);
-        }
         QUOTA.require(view, caller.member_id()?)
     }
 
@@ -69,13 +66,12 @@ impl Action for PayoutAllow {
             "was taken off"
         } else {
             let rules = payouts::rules(scope.view().genesis);
-            let is_dated = scope.has(Change::DatedAllowList);
             let row = AllowedAddress {
                 address: self.address.clone(),
                 name: self.name,
                 added_by: caller.principal.encode(),
                 usable_from_ms: scope.time_ms() + rules.allow_delay_ms,
-                added_at_ms: if is_dated { scope.time_ms() } else { 0 },
+                added_at_ms: scope.time_ms(),
             };
             scope.put(key, &row);
             QUOTA.take(scope, &self.address, &caller.signing_member().id);
@@ -84,13 +80,4 @@ impl Action for PayoutAllow {
         payouts::list_changed(scope, &self.address, how);
         self.address
     }
-}
-
-/// Before [`Change::OperatorQuotas`], the whole federation shared one limit.
-fn legacy_limit(view: &View<'_>) -> Result<(), Refusal> {
-    let rows = view.state.scan(keys::PAYOUT_ALLOWED, None, ROWS_MAX);
-    ensure(rows.len() < ROWS_MAX, || {
-        let message = format!("The list has {ROWS_MAX} addresses.");
-        exhausted("payout.allow_list", message)
-    })
 }

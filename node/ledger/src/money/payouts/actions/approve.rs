@@ -8,7 +8,7 @@ use dctrl_proto::v1::{
 use crate::core::caller::{Caller, has_role};
 use crate::core::refuse::{aborted, ensure, exists, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{decided, ids};
 use crate::identity::members;
 use crate::money::payouts;
@@ -44,11 +44,9 @@ impl Action for PayoutApprove {
             let message = "The payout's transaction is another one.";
             aborted("payout.txid", message)
         })?;
-        if view.has(Change::AuthorityEnds) {
-            payout
-                .approvals
-                .retain(|one| is_copayer(view, &one.member_id));
-        }
+        payout
+            .approvals
+            .retain(|one| is_copayer(view, &one.member_id));
         let own = caller.member.as_ref().map(|member| &member.id);
         let before = payout
             .approvals

@@ -7,7 +7,7 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, invalid, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::identity::sites::rights;
 use crate::vending::catalogue::{self, CAPACITY_MAX, stock};
 
@@ -36,9 +36,7 @@ impl Action for SlotRestock {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Slot, Refusal> {
-        if view.has(Change::Sites) {
-            rights::machine(view.state, caller, Self::ACTION, &self.machine_id)?;
-        }
+        rights::machine(view.state, caller, Self::ACTION, &self.machine_id)?;
         let mut slot = catalogue::slot(view.state, &self.machine_id, &self.slot)?;
         let (stock, held) = (u64::from(slot.stock), u64::from(slot.held));
         let before = stock + u64::from(self.added);

@@ -9,7 +9,7 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{aborted, denied, ensure, invalid};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::identity::machine_records;
 use crate::identity::sites::{self, rights};
 use crate::money::exchange_rates::costs;
@@ -93,9 +93,7 @@ pub(crate) fn next_version(state: &dyn StateRead, change: &ProductSet) -> Result
 
 /// Saves and emits a product.
 pub(crate) fn save_product(scope: &mut Scope<'_>, product: Product) {
-    if let Some(before) =
-        catalogue::product(scope, &product.id).filter(|_| scope.has(Change::CatalogueVersions))
-    {
+    if let Some(before) = catalogue::product(scope, &product.id) {
         let earlier = EarlierProduct {
             product: Some(before),
             until_ms: scope.time_ms(),

@@ -7,7 +7,7 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{aborted, ensure, exhausted, invalid, not_found, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::identity::sites::rights;
 use crate::vending::catalogue::{self, keys, owner, stock};
 use crate::vending::prices;
@@ -73,7 +73,7 @@ impl Action for SlotSet {
         slot.product_id.clone_from(&self.product_id);
         slot.capacity = self.capacity;
         slot.price = prices::posted(view.state, &machine.site, product, view.time_ms);
-        slot.version += u64::from(view.has(Change::CatalogueVersions));
+        slot.version += 1;
         Ok(slot)
     }
 

@@ -11,7 +11,7 @@ use dctrl_proto::v1::{Beacon, Machine, MachineHeartbeat, Refusal, ServedSlots};
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, invalid};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{decided, ids};
 use crate::identity::machine_records;
 use crate::vending::catalogue::SLOTS_PER_MACHINE_MAX;
@@ -44,13 +44,11 @@ impl Action for MachineHeartbeat {
     }
 
     fn execute(self, mut machine: Machine, scope: &mut Scope<'_>, _: &Caller) -> String {
-        if scope.has(Change::HeartbeatUpdates) {
-            for feature in scope.features() {
-                (feature.machine_heard)(scope, &machine, &self);
-            }
-            if has_old_wallet(&scope.view(), &self) {
-                decided::send(scope, &machine.id);
-            }
+        for feature in scope.features() {
+            (feature.machine_heard)(scope, &machine, &self);
+        }
+        if has_old_wallet(&scope.view(), &self) {
+            decided::send(scope, &machine.id);
         }
         let lease_ms = lease::granted_ms(&scope.view(), self.pause_ms);
         let unchanged = says_the_same(&machine, &self, lease_ms) && machine.doubted_by.is_empty();

@@ -7,7 +7,7 @@ use dctrl_proto::v1::{Machine, MachineReset, Recovery, Refusal};
 use crate::core::caller::{Caller, Principal, hold_key};
 use crate::core::refuse::{ensure, exists, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{former_keys, tables};
 use crate::core::{ids, public_key};
 use crate::identity::machine_records;
@@ -28,7 +28,7 @@ impl Action for MachineReset {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Machine, Refusal> {
         let machine = rights::machine(view.state, caller, Self::ACTION, &self.machine_id)?;
-        if view.has(Change::StrictKeys) && !self.key.is_empty() {
+        if !self.key.is_empty() {
             public_key::check_harmless("key", &self.key)?;
         }
         let key_owner = Principal::find(view.state, &self.key);
@@ -65,13 +65,10 @@ pub(in crate::vending::machines) fn recovered(scope: &mut Scope<'_>, _: &Recover
     const SKIPPED: u32 = 100;
     // Machines never go back, and may have seen other recoveries on disks that are gone. Only the
     // time is sure to be beyond those, so the federation's age in seconds is the least.
-    let mut least = 0;
-    if scope.has(Change::CatchingUp) {
-        let age_ms = scope
-            .time_ms()
-            .saturating_sub(scope.view().genesis.created_at_ms);
-        least = u32::try_from(age_ms / 1000).unwrap_or(0);
-    }
+    let age_ms = scope
+        .time_ms()
+        .saturating_sub(scope.view().genesis.created_at_ms);
+    let least = u32::try_from(age_ms / 1000).unwrap_or(0);
     let all: Vec<Machine> = tables::rows(scope, machine_records::MACHINES).collect();
     for machine in all {
         let incarnation = machine.incarnation.saturating_add(SKIPPED).max(least);

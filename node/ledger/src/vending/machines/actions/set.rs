@@ -7,7 +7,7 @@ use dctrl_proto::v1::{Machine, MachineSet, Offer, Refusal};
 use crate::core::caller::{Caller, Principal, hold_key};
 use crate::core::refuse::{denied, ensure, exists, invalid};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{former_keys, ids, public_key, recovery};
 use crate::identity::responsibility;
 use crate::identity::sites::{self, rights};
@@ -51,8 +51,7 @@ impl Action for MachineSet {
                 wanted.site.clone_from(&before.site);
             }
         }
-        if view.has(Change::BoundedWork) && !before.as_ref().is_ok_and(|it| it.site == wanted.site)
-        {
+        if !before.as_ref().is_ok_and(|it| it.site == wanted.site) {
             let operator_id = responsibility::for_action(view.state, caller, &wanted.site);
             if machine_records::REGISTERED
                 .holder(view.state, &wanted.id)
@@ -68,9 +67,7 @@ impl Action for MachineSet {
                 &responsibility::for_action(view.state, caller, &wanted.site),
             )?;
         }
-        if view.has(Change::StrictKeys) {
-            public_key::check_harmless("machine.key", &wanted.key)?;
-        }
+        public_key::check_harmless("machine.key", &wanted.key)?;
         let key_owner = Principal::find(view.state, &wanted.key);
         let own = Principal::Machine(wanted.id.clone());
         ensure(key_owner.is_none_or(|key_owner| key_owner == own), || {
@@ -117,7 +114,7 @@ impl Action for MachineSet {
             );
         }
         let is_placed = machine.key.is_empty() || machine.site != wanted.site;
-        if is_placed && scope.has(Change::BoundedWork) {
+        if is_placed {
             let operator_id = responsibility::for_action(scope, caller, &wanted.site);
             machine_records::REGISTERED.release(scope, &id);
             machine_records::REGISTERED.take(scope, &id, &operator_id);

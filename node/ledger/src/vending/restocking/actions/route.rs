@@ -8,9 +8,9 @@ use dctrl_proto::v1::{MachineId, MemberId, Refusal, Route, RouteSet};
 use crate::StateRead;
 use crate::core::caller::Caller;
 use crate::core::keys::text;
-use crate::core::refuse::{ensure, exhausted, exists, invalid, not_found};
+use crate::core::refuse::{ensure, exists, invalid, not_found};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::machine_records;
 use crate::identity::responsibility::{self, quota::Quota};
@@ -67,10 +67,7 @@ impl Action for RouteSet {
                 "route",
                 format!("There is no route {}.", self.id),
             )),
-            None if view.has(Change::OperatorQuotas) => {
-                QUOTA.require(view, &operator(view, caller, self))
-            }
-            None => legacy_limit(view),
+            None => QUOTA.require(view, &operator(view, caller, self)),
         }
     }
 
@@ -93,13 +90,4 @@ impl Action for RouteSet {
         }
         self.id
     }
-}
-
-/// Before [`Change::OperatorQuotas`], the whole federation shared one limit.
-fn legacy_limit(view: &View<'_>) -> Result<(), Refusal> {
-    let rows = view.state.scan(ROUTES, None, ROUTES_MAX);
-    ensure(rows.len() < ROUTES_MAX, || {
-        let message = format!("A federation has {ROUTES_MAX} routes at most.");
-        exhausted("route.count", message)
-    })
 }

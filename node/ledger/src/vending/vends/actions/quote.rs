@@ -15,7 +15,7 @@ use dctrl_proto::v1::{
 use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure, invalid, not_found, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Change, Scope, View};
+use crate::core::scope::{Scope, View};
 use crate::core::{address, ids, public_key};
 use crate::identity::members::suspension;
 use crate::identity::sites::rights;
@@ -122,8 +122,7 @@ fn price(
                 || accounts::terms_at(view.state, &machine.site).is_some())
     };
     let takes_card = || {
-        view.has(Change::Cards)
-            && caller.has(Role::Node)
+        caller.has(Role::Node)
             && quote.member_id.is_empty()
             && vends::card::price(view, &nodes::name(view.state, caller), machine, &offered)
                 .is_some()
@@ -234,8 +233,7 @@ impl Action for VendQuote {
         caller: &Caller,
     ) -> String {
         // A promotion can make a price in sats 0, but only for a member who asks themselves.
-        let is_for_card =
-            scope.has(Change::Cards) && caller.has(Role::Node) && self.member_id.is_empty();
+        let is_for_card = caller.has(Role::Node) && self.member_id.is_empty();
         let in_currency = charge.is_some()
             || (plan.price_sats == Sats::ZERO && (caller.has(Role::Machine) || is_for_card));
         let rate = match &plan.product.price {

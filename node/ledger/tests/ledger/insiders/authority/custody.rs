@@ -52,23 +52,26 @@ fn is_owed_keys(all: &Federation) -> bool {
 
 #[test]
 fn a_namesake_inherits_nothing_until_the_club_names_it() {
-    let cases: [(u32, &[Step]); 5] = [
-        (NEWEST, &[remove_node, join]),
-        (NEWEST, &[replace]),
-        (
-            NEWEST,
-            &[|all| crate::recovery::recover(all, NODES[0]), join],
-        ),
-        (2, &[remove_node, upgrade, join]),
-        (2, &[replace, upgrade, announce]),
-    ];
-    for (version, steps) in cases {
-        let mut all = clubs(version);
+    let with_addon = || {
+        let mut all = clubs();
         all.does(
             MALLORY,
             "addon.set",
             json!({"site_id": "south", "id": "camera", "node": "node-3", "publisher_id": "alice"}),
         );
+        all
+    };
+    let cases: [(Federation, &[Step]); 5] = [
+        (with_addon(), &[remove_node, join]),
+        (with_addon(), &[replace]),
+        (
+            with_addon(),
+            &[|all| crate::recovery::recover(all, NODES[0]), join],
+        ),
+        (Federation::switched("node removed"), &[join]),
+        (Federation::switched("node replaced"), &[announce]),
+    ];
+    for (mut all, steps) in cases {
         for step in steps {
             step(&mut all);
         }
@@ -101,22 +104,19 @@ fn a_namesake_inherits_nothing_until_the_club_names_it() {
 }
 
 #[test]
-fn honest_nodes_encrypt_nothing_for_a_namesake_on_version_2() {
-    let mut all = clubs(2);
-    replace(&mut all);
+fn honest_nodes_encrypt_nothing_for_a_namesake_before_the_switch() {
+    let all = Federation::old("node replaced");
     assert_eq!(
         Vec::from_iter(query::reused_node_names(&all.state)),
         ["node-3"]
     );
     assert!(!is_owed_keys(&all));
     assert_eq!(all.file("pupa").keepers.len(), 1);
-    all.does(MALLORY, "club.set", kept_by("south", &["node-3"]));
-    assert!(is_owed_keys(&all));
 }
 
 #[test]
 fn the_key_behind_a_password_ends_with_the_node_that_keeps_it() {
-    let mut all = clubs(NEWEST);
+    let mut all = clubs();
     let limits = dctrl_proto::v1::KeyLimits {
         node_key: Key::new(DELTA).public(),
         ..Default::default()
@@ -139,17 +139,17 @@ fn change_key(all: &mut Federation, approvers: &[u8]) {
 
 #[test]
 fn a_node_stays_a_custodian_if_it_has_approved_its_new_key() {
-    for version in [2, NEWEST] {
-        for (approvers, rule) in [(&NODES[1..], ""), (&NODES[..3], "club.custodian")] {
-            let mut all = clubs(version);
-            change_key(&mut all, approvers);
-            if version == 2 {
-                assert_eq!(
-                    query::reused_node_names(&all.state).is_empty(),
-                    rule.is_empty()
-                );
-                upgrade(&mut all);
-            }
+    for (approvers, old, rule) in [
+        (&NODES[1..], "new key approved by its node", ""),
+        (&NODES[..3], "new key without its node", "club.custodian"),
+    ] {
+        let mut all = clubs();
+        change_key(&mut all, approvers);
+        assert_eq!(
+            query::reused_node_names(&Federation::old(old).state).is_empty(),
+            rule.is_empty()
+        );
+        for mut all in [all, Federation::switched(old)] {
             assert_eq!(sign_in(&mut all, ECHO, "pupa", PHONE), rule);
         }
     }
@@ -157,17 +157,13 @@ fn a_node_stays_a_custodian_if_it_has_approved_its_new_key() {
 
 #[test]
 fn the_upgrade_leaves_the_only_server_its_custody() {
-    let mut all = clubs(2);
-    change_key(&mut all, &NODES[..3]);
-    crate::recovery::recover(&mut all, ECHO);
-    all.upgrade_by([ECHO], 3);
-    all.submit(ECHO, &TimeTick {}).unwrap();
+    let all = Federation::switched("only server with a new key");
     assert_eq!(all.file("pupa").club.unwrap().keepers, ["node-3"]);
 }
 
 #[test]
 fn a_server_that_may_still_have_the_only_keys_goes_only_by_force() {
-    let mut all = clubs(NEWEST);
+    let mut all = clubs();
     all.does(
         PUPA,
         "person.set",

@@ -34,7 +34,7 @@ fn a_key_ends_with_its_issuers_say_over_the_member() {
         (leave, [false, false]),
     ];
     for (case, (step, expected)) in cases.into_iter().enumerate() {
-        let mut all = clubs(NEWEST);
+        let mut all = clubs();
         assert_eq!(sign_in(&mut all, CASHIER, "pupa", TABLET), "");
         assert_eq!(sign_in(&mut all, DELTA, "pupa", PHONE), "");
         step(&mut all);
@@ -54,7 +54,7 @@ fn a_key_ends_with_its_issuers_say_over_the_member() {
 
 #[test]
 fn a_key_ends_within_the_block_and_does_not_come_back() {
-    let mut all = clubs(NEWEST);
+    let mut all = clubs();
     sign_in(&mut all, CASHIER, "pupa", TABLET);
     let actions = [
         all.written(MALLORY, "site.grant", &roles("south", "cashier", &[])),
@@ -71,7 +71,7 @@ fn a_key_ends_within_the_block_and_does_not_come_back() {
 
 #[test]
 fn a_request_for_recovery_ends_even_if_its_key_has_revoked_itself() {
-    let mut all = clubs(NEWEST);
+    let mut all = clubs();
     sign_in(&mut all, CASHIER, "pupa", TABLET);
     let id = all.makes(TABLET, "recovery.request", json!({"key": public(PHONE)}));
     all.does(TABLET, "key.revoke", json!({"key": public(TABLET)}));
@@ -83,7 +83,7 @@ fn a_request_for_recovery_ends_even_if_its_key_has_revoked_itself() {
 #[test]
 fn staff_do_not_stay_in_through_an_address_that_their_key_has_entered() {
     for is_confirmed in [false, true] {
-        let mut all = clubs(NEWEST);
+        let mut all = clubs();
         all.does(MALLORY, "membership.set", enrol("south", "nora"));
         sign_in(&mut all, CASHIER, "nora", TABLET);
         let details = json!({"member_id": "nora", "details": sealed(&[0])});
@@ -127,7 +127,7 @@ fn an_address_that_staff_have_changed_signs_in_only_while_they_have_their_role()
     ];
     for (role, action) in [("treasurer", "person.set"), ("operator", "membership.set")] {
         for (saves, is_kept) in cases {
-            let mut all = clubs(NEWEST);
+            let mut all = clubs();
             appoint(&mut all, role);
             save_address(&mut all, PUPA, "person.set", 1);
             save_address(&mut all, CASHIER, action, saves[0].1);
@@ -147,7 +147,7 @@ fn an_address_that_staff_have_changed_signs_in_only_while_they_have_their_role()
 
 #[test]
 fn whoever_saves_an_unconfirmed_address_vouches_for_it_from_then_on() {
-    let mut all = clubs(NEWEST);
+    let mut all = clubs();
     for key in [PHONE, TABLET] {
         appoint(&mut all, "treasurer");
         all.accept_offers();
@@ -161,7 +161,7 @@ fn whoever_saves_an_unconfirmed_address_vouches_for_it_from_then_on() {
 
 #[test]
 fn the_address_of_a_new_member_outlasts_whoever_enrolled_them() {
-    let mut all = clubs(NEWEST);
+    let mut all = clubs();
     appoint(&mut all, "operator");
     let details = json!({"details": sealed(&[0])});
     all.does(
@@ -175,7 +175,7 @@ fn the_address_of_a_new_member_outlasts_whoever_enrolled_them() {
 
 #[test]
 fn a_former_club_neither_signs_a_member_in_nor_changes_their_address() {
-    let mut all = clubs(NEWEST);
+    let mut all = clubs();
     leave(&mut all);
     all.does(PUPA, "site.leave", json!({"site_id": "south"}));
     assert_eq!(
@@ -193,14 +193,13 @@ fn a_former_club_neither_signs_a_member_in_nor_changes_their_address() {
 
 #[test]
 fn the_upgrade_keeps_only_keys_from_email_links_that_are_not_in_doubt() {
-    let cases: [(Step, bool); 3] = [(|_| {}, true), (release, false), (remove_node, false)];
-    for (step, is_kept) in cases {
-        let mut all = clubs(2);
-        sign_in(&mut all, CASHIER, "pupa", TABLET);
-        sign_in(&mut all, DELTA, "pupa", PHONE);
-        step(&mut all);
-        assert!(works(&mut all, TABLET) && works(&mut all, PHONE));
-        upgrade(&mut all);
+    let cases = [
+        ("everyday keys", true),
+        ("everyday keys of a released member", false),
+        ("everyday keys from a removed node", false),
+    ];
+    for (name, is_kept) in cases {
+        let mut all = Federation::switched(name);
         assert_eq!(
             [TABLET, PHONE].map(|key| works(&mut all, key)),
             [false, is_kept]
@@ -233,26 +232,27 @@ fn an_address_from_a_former_club_signs_nobody_in_until_it_is_saved_again() {
         );
         all.does(OPERATOR, "membership.set", enrol("hall", "pupa"));
     };
-    let cases: [(u32, &[Step], &str); 6] = [
-        (NEWEST, &[release], STALE),
-        (NEWEST, &[release, apply], STALE),
-        (NEWEST, &[by_link, release], STALE),
-        (2, &[release, upgrade], STALE),
-        (NEWEST, &[by_member, release], ""),
-        (NEWEST, &[release, |all| save(all, OPERATOR)], ""),
+    let cases: [(&[Step], &str); 5] = [
+        (&[release], STALE),
+        (&[release, apply], STALE),
+        (&[by_link, release], STALE),
+        (&[by_member, release], ""),
+        (&[release, |all| save(all, OPERATOR)], ""),
     ];
-    for (version, steps, rule) in cases {
-        let mut all = clubs(version);
+    for (steps, rule) in cases {
+        let mut all = clubs();
         for step in steps {
             step(&mut all);
         }
         assert_eq!(sign_in(&mut all, DELTA, "pupa", PHONE), rule);
     }
+    let mut all = Federation::switched("released member");
+    assert_eq!(sign_in(&mut all, DELTA, "pupa", PHONE), STALE);
 }
 
 #[test]
 fn the_address_in_an_application_counts_only_at_that_club() {
-    let mut all = clubs(NEWEST);
+    let mut all = clubs();
     let request = json!({"member_id": "nora", "name": "Nora", "site_id": "south", "plan_id": "full", "details": sealed(&[0, 3])});
     all.does(DELTA, "membership.request", request);
     all.does(MALLORY, "membership.set", enrol("south", "nora"));
@@ -268,7 +268,7 @@ fn the_address_in_an_application_counts_only_at_that_club() {
 
 #[test]
 fn a_thiefs_refund_does_not_come_back_when_its_payout_is_cancelled() {
-    let mut all = clubs(NEWEST);
+    let mut all = clubs();
     all.deposit(PUPA, 50_000);
     let before = all.balance("liability:tab:pupa");
     all.does(PUPA, "refund.request", refund(40_000));
@@ -282,7 +282,7 @@ fn a_thiefs_refund_does_not_come_back_when_its_payout_is_cancelled() {
 
 #[test]
 fn a_freeze_cancels_the_requests_that_a_thief_has_made() {
-    let mut all = clubs(NEWEST);
+    let mut all = clubs();
     all.deposit(PUPA, 50_000);
     all.does(MALLORY, "tab.cash", cash("bob", 1_000));
     let before = all.balance("liability:tab:pupa");

@@ -4,8 +4,8 @@ use super::*;
 use crate::common::nodes::{self, ECHO};
 use crate::member_keys::add;
 
-fn revoked(protocol_version: u32) -> Federation {
-    let mut all = clubs(protocol_version);
+fn revoked() -> Federation {
+    let mut all = clubs();
     add(&mut all, BOB, "bob", PHONE, None).unwrap();
     all.does(PHONE, "token.revoke", json!({"id": "private"}));
     all.does(BOB, "key.revoke", json!({"key": public(PHONE)}));
@@ -14,9 +14,7 @@ fn revoked(protocol_version: u32) -> Federation {
 
 #[test]
 fn nobody_else_registers_it_in_any_way() {
-    let mut upgraded = revoked(2);
-    upgrade(&mut upgraded);
-    for mut all in [revoked(NEWEST), upgraded] {
+    for mut all in [revoked(), Federation::switched("revoked key")] {
         let (key, expiry) = (public(PHONE), all.now_ms + DAY_MS);
         let for_pupa = json!({"member_id": "pupa", "key": key});
         let decision =
@@ -64,7 +62,7 @@ fn nobody_else_registers_it_in_any_way() {
 
 #[test]
 fn its_owner_can_add_it_again() {
-    add(&mut revoked(NEWEST), BOB, "bob", PHONE, None).unwrap();
+    add(&mut revoked(), BOB, "bob", PHONE, None).unwrap();
 }
 
 #[test]
@@ -73,17 +71,15 @@ fn whoever_took_it_on_version_2_gets_no_receipts_by_making_it_their_main_key() {
         let data = dctrl_ledger::personal::signed_by(&all.state, &"pupa".into(), "", 100).unwrap();
         data.receipts.iter().any(|one| one.subject == "private")
     };
-    let mut all = revoked(2);
-    add(&mut all, PUPA, "pupa", PHONE, None).unwrap();
+    let mut all = Federation::switched("revoked key taken over");
     assert!(!sees(&all));
-    upgrade(&mut all);
     all.does(PUPA, "key.revoke", json!({"key": public(PUPA)}));
     assert!(!sees(&all));
 }
 
 #[test]
 fn nobody_makes_a_proposal_void_by_registering_its_key_first() {
-    let mut all = clubs(NEWEST);
+    let mut all = clubs();
     let proposal = all.propose(OPERATOR, nodes::add(ECHO)).unwrap();
     let kind = json!({"member": {"member_id": "mallory", "key": public(TABLET)}});
     let decision = json!({"decision": {"kind": kind, "expires_at_ms": all.now_ms + DAY_MS}});

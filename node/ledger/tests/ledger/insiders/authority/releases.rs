@@ -44,18 +44,16 @@ fn a_released_member_keeps_no_role_or_fob_at_another_site_of_their_former_operat
             all.does(MALLORY, "site.grant", roles("shed", "mallory", &["staff"]));
         },
     ];
-    for version in [2, NEWEST] {
-        let is_freed = tricks.map(|trick| {
-            let mut all = founded(|genesis| genesis.rules = version);
-            add_site(&mut all, "shed", "");
-            all.does(MALLORY, "site.grant", roles("shed", "pupa", &["guest"]));
-            assert_eq!(give(&mut all, MALLORY, "shed", "pupa", 1), "");
-            trick(&mut all);
-            release(&mut all);
-            (sites_of(&all, PUPA) == ["hall"], fobs(&all)[0].revoked)
-        });
-        assert_eq!(is_freed, [(version == NEWEST, version == NEWEST); 4]);
-    }
+    let is_freed = tricks.map(|trick| {
+        let mut all = federation();
+        add_site(&mut all, "shed", "");
+        all.does(MALLORY, "site.grant", roles("shed", "pupa", &["guest"]));
+        assert_eq!(give(&mut all, MALLORY, "shed", "pupa", 1), "");
+        trick(&mut all);
+        release(&mut all);
+        (sites_of(&all, PUPA) == ["hall"], fobs(&all)[0].revoked)
+    });
+    assert_eq!(is_freed, [(true, true); 4]);
 }
 
 #[test]
@@ -76,7 +74,7 @@ fn a_visitor_and_a_member_who_stays_are_released_from_the_one_site_only() {
 
 #[test]
 fn a_member_cannot_stretch_a_release_to_the_club_where_they_owe_dues() {
-    let mut all = clubs(NEWEST);
+    let mut all = clubs();
     add_site(&mut all, "shed", "");
     all.does(MALLORY, "site.grant", roles("shed", "pupa", &["guest"]));
     all.does(PUPA, "site.leave", json!({"site_id": "south"}));
@@ -121,12 +119,10 @@ fn one_operator_cannot_pile_up_fobs_on_a_member() {
 
 #[test]
 fn a_former_custodian_cannot_switch_off_a_released_members_email() {
-    for (version, rule) in [(2, ""), (NEWEST, "person")] {
-        let mut all = clubs(version);
-        all.does(OPERATOR, "club.set", kept_by("hall", &["node-0"]));
-        release(&mut all);
-        let choice = json!({"member_id": "pupa", "only_essential": true});
-        let said = [NODES[0], NODES[3]].map(|node| all.says(node, "mail.choose", &choice));
-        assert_eq!(said, ["", rule]);
-    }
+    let mut all = clubs();
+    all.does(OPERATOR, "club.set", kept_by("hall", &["node-0"]));
+    release(&mut all);
+    let choice = json!({"member_id": "pupa", "only_essential": true});
+    let said = [NODES[0], NODES[3]].map(|node| all.says(node, "mail.choose", &choice));
+    assert_eq!(said, ["", "person"]);
 }

@@ -33,28 +33,30 @@ fn roles_at(all: &Federation, seed: u8, site: &str) -> Vec<String> {
         .roles
 }
 
-/// Checks the outcome of `steps` on the newest version, and after an upgrade from version 2.
-fn holds_from_version_3(steps: impl Fn(&mut Federation), holds: impl Fn(&Federation) -> bool) {
-    for version in [2, NEWEST] {
-        let mut all = clubs(version);
-        steps(&mut all);
-        if version == 2 {
-            assert!(!holds(&all));
-            upgrade(&mut all);
-        }
-        assert!(holds(&all));
-    }
+/// Checks the outcome of `steps`, and that a switch brings it about in the `old` state after them.
+fn holds_after(steps: impl Fn(&mut Federation), old: &str, holds: impl Fn(&Federation) -> bool) {
+    let mut all = clubs();
+    steps(&mut all);
+    assert_eq!(
+        [all, Federation::old(old), Federation::switched(old)]
+            .each_ref()
+            .map(holds),
+        [true, false, true]
+    );
 }
 
 #[test]
 fn the_role_member_ends_below_the_club_too() {
-    for end in [ban, leave] {
+    for (end, old) in [
+        (ban as Step, "banned with a role below"),
+        (leave, "left with a role below"),
+    ] {
         let steps = |all: &mut Federation| {
             add_loft(all);
             all.does(MALLORY, "site.grant", roles("loft", "pupa", &["member"]));
             end(all);
         };
-        holds_from_version_3(steps, |all| roles_at(all, PUPA, "loft") == ["guest"]);
+        holds_after(steps, old, |all| roles_at(all, PUPA, "loft") == ["guest"]);
     }
 }
 
@@ -72,16 +74,18 @@ fn a_banned_applicant_loses_their_role() {
             json!({"member_id": "bob", "ban": true}),
         );
     };
-    holds_from_version_3(steps, |all| roles_at(all, BOB, "hall") == ["guest"]);
+    holds_after(steps, "banned applicant", |all| {
+        roles_at(all, BOB, "hall") == ["guest"]
+    });
 }
 
 #[test]
 fn an_old_invitation_brings_no_role_back() {
     let cases: [(&str, Step, &str); 3] = [
-        ("", ban, "membership.banned"),
-        ("pupa", leave, "invitation.cancelled"),
+        ("open invitation", ban, "membership.banned"),
+        ("personal invitation", leave, "invitation.cancelled"),
         (
-            "",
+            "open invitation",
             |all| {
                 dismiss(all);
                 appoint(all, "staff");
@@ -89,10 +93,8 @@ fn an_old_invitation_brings_no_role_back() {
             "invitation.cancelled",
         ),
     ];
-    for (named, step, rule) in cases {
-        let mut all = clubs(2);
-        invite(&mut all, CASHIER, "south", named);
-        upgrade(&mut all);
+    for (name, step, rule) in cases {
+        let mut all = Federation::switched(name);
         step(&mut all);
         assert_eq!(accept(&mut all, "pupa", PUPA), rule);
     }
@@ -117,14 +119,16 @@ fn a_fob_rests_on_the_site_that_gave_it_out() {
         give_fob(all, "south");
         all.does(PUPA, "site.leave", json!({"site_id": "south"}));
     };
-    holds_from_version_3(leaves, |all| !fob(all).confirmed);
+    holds_after(leaves, "fob of a member who left", |all| {
+        !fob(all).confirmed
+    });
     let loses_site = |all: &mut Federation| {
         add_loft(all);
         give_fob(all, "loft");
         all.does(MALLORY, "site.remove", json!({"site_id": "loft"}));
     };
-    holds_from_version_3(loses_site, |all| fob(all).revoked);
-    let mut all = clubs(NEWEST);
+    holds_after(loses_site, "fob of a removed site", |all| fob(all).revoked);
+    let mut all = clubs();
     give_fob(&mut all, "south");
     release(&mut all);
     assert!(fob(&all).revoked);
@@ -132,15 +136,13 @@ fn a_fob_rests_on_the_site_that_gave_it_out() {
 
 #[test]
 fn a_new_site_does_not_inherit_the_fob_key_of_a_removed_one() {
-    for version in [2, NEWEST] {
-        let mut all = clubs(version);
-        add_loft(&mut all);
-        all.does(MALLORY, "fob.rekey", json!({"site_id": "loft"}));
-        all.does(MALLORY, "site.remove", json!({"site_id": "loft"}));
-        add_loft(&mut all);
-        give_fob(&mut all, "loft");
-        assert_eq!(fob(&all).is_local, version == 2);
-    }
+    let mut all = clubs();
+    add_loft(&mut all);
+    all.does(MALLORY, "fob.rekey", json!({"site_id": "loft"}));
+    all.does(MALLORY, "site.remove", json!({"site_id": "loft"}));
+    add_loft(&mut all);
+    give_fob(&mut all, "loft");
+    assert!(!fob(&all).is_local);
 }
 
 #[test]
@@ -150,23 +152,20 @@ fn a_webhook_pauses_when_its_owner_no_longer_manages_the_site() {
             .unwrap()
             .paused
     };
-    for version in [2, NEWEST] {
-        let mut all = clubs(version);
-        appoint(&mut all, "operator");
-        let node = all.roster().nodes.remove(0).node.unwrap();
-        let sender = json!({"node": node.name, "key": hex::encode(node.curve_key), "wrapped": "07".repeat(80)});
-        all.does(CASHIER, "webhook.set", json!({"site_id": "south", "id": "books", "url": "https://example.org/", "senders": [sender]}));
-        if version == 2 {
-            upgrade(&mut all);
-        } else {
-            dismiss(&mut all);
-            assert!(is_paused(&all));
-            all.does(
-                MALLORY,
-                "webhook.switch",
-                json!({"site_id": "south", "id": "books", "step": "Resume"}),
-            );
-        }
+    let mut all = clubs();
+    appoint(&mut all, "operator");
+    let node = all.roster().nodes.remove(0).node.unwrap();
+    let sender =
+        json!({"node": node.name, "key": hex::encode(node.curve_key), "wrapped": "07".repeat(80)});
+    all.does(CASHIER, "webhook.set", json!({"site_id": "south", "id": "books", "url": "https://example.org/", "senders": [sender]}));
+    dismiss(&mut all);
+    assert!(is_paused(&all));
+    all.does(
+        MALLORY,
+        "webhook.switch",
+        json!({"site_id": "south", "id": "books", "step": "Resume"}),
+    );
+    for mut all in [all, Federation::switched("webhook")] {
         assert!(!is_paused(&all));
         hand_over(&mut all);
         assert!(is_paused(&all));
@@ -175,7 +174,7 @@ fn a_webhook_pauses_when_its_owner_no_longer_manages_the_site() {
 
 #[test]
 fn dismissed_staff_publish_no_releases_until_they_are_named_again() {
-    let mut all = clubs(NEWEST);
+    let mut all = clubs();
     let addon =
         json!({"site_id": "south", "id": "camera", "node": "node-0", "publisher_id": "cashier"});
     let publish =
@@ -257,7 +256,7 @@ fn a_publisher_undoes_a_finished_release_only_where_they_still_publish() {
         (&["south", "hall"], true, "", [1, 0]),
         (&["south", "hall"], false, "", [0, 0]),
     ] {
-        let mut all = clubs(NEWEST);
+        let mut all = clubs();
         for (site_id, by) in site_ids.iter().zip([MALLORY, OPERATOR]) {
             all.does(by, "addon.set", json!({"site_id": site_id, "id": "camera", "node": "node-0", "publisher_id": "cashier"}));
         }

@@ -59,7 +59,7 @@ fn step(all: &mut Federation, payments: &mut Vec<PaymentObserve>, dice: &[u8; 32
 #[test]
 fn nothing_can_be_paid_out_meanwhile_and_nothing_is_left_in_the_end() {
     for seed in [0, 19] {
-        let mut all = shop(NEWEST);
+        let mut all = shop();
         let mut payments = vec![top_up(&mut all, PUPA, 5_000)];
         for number in 0..50 {
             step(
@@ -97,7 +97,7 @@ fn nothing_can_be_paid_out_meanwhile_and_nothing_is_left_in_the_end() {
 #[test]
 fn credit_does_not_turn_vanished_payments_into_backed_sats() {
     for seed in [23, 33] {
-        let mut all = shop(NEWEST);
+        let mut all = shop();
         for (buyer, id) in &PEOPLE[1..] {
             overdrafts::set_limit(&mut all, id, 3_000);
             quote(&mut all, *buyer, id, true);
@@ -116,7 +116,7 @@ fn credit_does_not_turn_vanished_payments_into_backed_sats() {
         }
         while finish_sale(&mut all, Outcome::Dispensed) {}
         (0..3).for_each(|_| all.wait(1));
-        let owed = query::cover(&all.state).unwrap().owed_sats.positive_part();
+        let owed = query::cover(&all.state).owed_sats.positive_part();
         let backed = owed - all.debt_of("mallory").unbacked_sats;
         assert_eq!(backed, Sats(200_000), "seed {seed}");
     }

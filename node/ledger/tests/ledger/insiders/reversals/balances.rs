@@ -4,7 +4,7 @@ use super::*;
 
 #[test]
 fn a_top_up_is_taken_back_from_accomplices_budgets_and_refunds() {
-    let mut all = shop(NEWEST);
+    let mut all = shop();
     let paid = top_up(&mut all, PUPA, 50_000);
     all.does(PUPA, "tab.transfer", gift("cashier", 40_000));
     all.does(CASHIER, "refund.request", refund(30_000));
@@ -22,16 +22,13 @@ fn a_top_up_is_taken_back_from_accomplices_budgets_and_refunds() {
     assert_eq!(pay_out(&mut all, "refunds"), "payout.not_final");
     vanish(&mut all, &paid);
     assert_eq!(pay_out(&mut all, "refunds"), "payout.nothing");
-    assert_eq!(
-        query::cover(&all.state).unwrap().owed_sats,
-        Sats(200_000).signed()
-    );
+    assert_eq!(query::cover(&all.state).owed_sats, Sats(200_000).signed());
     assert_eq!(tab(&all, "pupa"), (0, 10_000));
 }
 
 #[test]
 fn a_strangers_payment_or_gift_neither_costs_nor_delays_a_members_own_money() {
-    let mut all = shop(NEWEST);
+    let mut all = shop();
     let payments = [BOB, PUPA].map(|seed| top_up(&mut all, seed, 50_000));
     all.does(PUPA, "tab.transfer", gift("bob", 50_000));
     all.does(BOB, "refund.request", refund(90_000));
@@ -47,15 +44,13 @@ fn a_strangers_payment_or_gift_neither_costs_nor_delays_a_members_own_money() {
 
 #[test]
 fn a_top_up_that_returns_to_the_mempool_leaves_the_tab_even_if_that_was_before_the_upgrade() {
-    for rules in [2, NEWEST] {
-        let mut all = shop(rules);
-        let paid = top_up(&mut all, PUPA, 50_000);
-        see(&mut all, &paid);
-        if rules == 2 {
-            assert_eq!(tab(&all, "pupa"), (50_000, 0));
-            all.upgrade_to(NEWEST);
-            all.wait(1);
-        }
+    let mut all = shop();
+    let paid = top_up(&mut all, PUPA, 50_000);
+    see(&mut all, &paid);
+    let old = "top-up back in the mempool";
+    assert_eq!(tab(&Federation::old(old), "pupa"), (50_000, 0));
+    for mut all in [all, Federation::switched(old)] {
+        let paid = last_paid(&all);
         assert_eq!(tab(&all, "pupa"), (0, 0));
         mine(&mut all, &paid);
         assert_eq!(tab(&all, "pupa"), (50_000, 0));
@@ -64,7 +59,7 @@ fn a_top_up_that_returns_to_the_mempool_leaves_the_tab_even_if_that_was_before_t
 
 #[test]
 fn false_cash_does_not_make_a_top_up_final_and_a_top_up_pays_no_cash_before_it_is() {
-    let mut all = shop(NEWEST);
+    let mut all = shop();
     all.does(CASHIER, "tab.cash", cash("mallory", 20_000));
     top_up(&mut all, MALLORY, 40_000);
     all.does(MALLORY, "refund.request", refund(20_000));
@@ -98,7 +93,7 @@ fn keep_accounts(all: &mut Federation, seed: u8, site_id: &str) {
 
 #[test]
 fn a_conversion_into_a_clubs_currency_is_undone() {
-    let mut all = shop(NEWEST);
+    let mut all = shop();
     keep_accounts(&mut all, MALLORY, "south");
     all.prices();
     let paid = top_up(&mut all, CASHIER, 5_000);
@@ -138,7 +133,7 @@ fn a_deposit_cannot_use_up_the_id_of_another_clubs_transfer() {
 
 #[test]
 fn a_payment_that_was_spread_over_many_accounts_is_taken_back_over_several_blocks() {
-    let mut all = shop(NEWEST);
+    let mut all = shop();
     let paid = top_up(&mut all, PUPA, 70_000);
     let requests = [(); 70].map(|()| all.written(PUPA, "refund.request", &refund(1_000)));
     all.block(&requests);
@@ -150,10 +145,8 @@ fn a_payment_that_was_spread_over_many_accounts_is_taken_back_over_several_block
 
 #[test]
 fn the_migrations_of_a_later_version_do_not_lift_the_limits_on_debts() {
-    let mut all = founded(|genesis| genesis.rules = 2);
-    all.does(CASHIER, "tab.cash", cash("pupa", LIMIT));
-    all.upgrade_to(NEWEST);
-    assert!(!query::cover(&all.state).unwrap().upgrading);
+    let mut all = Federation::switched("debt at its limit");
+    assert!(!query::cover(&all.state).upgrading);
     assert_eq!(
         all.admits(MALLORY, "tab.cash", &cash("pupa", 1))
             .unwrap_err()
@@ -165,7 +158,7 @@ fn the_migrations_of_a_later_version_do_not_lift_the_limits_on_debts() {
 #[test]
 fn false_cash_that_makes_good_a_vanished_payment_does_not_become_backed() {
     for is_paid_first in [false, true] {
-        let mut all = shop(NEWEST);
+        let mut all = shop();
         let paid = top_up(&mut all, PUPA, 20_000);
         all.does(
             PUPA,

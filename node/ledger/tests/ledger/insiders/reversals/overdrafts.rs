@@ -12,7 +12,7 @@ pub(super) fn set_limit(all: &mut Federation, id: &str, sats: u64) {
 }
 
 fn overdrawn() -> Federation {
-    let mut all = shop(NEWEST);
+    let mut all = shop();
     set_limit(&mut all, "pupa", 2 * PRICE);
     let vend = quote(&mut all, PUPA, "pupa", true);
     all.finish(&vend, Outcome::Dispensed);

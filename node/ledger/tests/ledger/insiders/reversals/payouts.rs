@@ -5,34 +5,25 @@ use crate::common::PRICE;
 use crate::common::payouts::{DAVE, mined_at, newest, signed, waiting};
 
 #[test]
-fn the_review_warns_in_version_2_and_the_payout_is_not_approved_after_the_upgrade() {
-    let mut all = shop(2);
-    let paid = top_up(&mut all, PUPA, 50_000);
-    all.does(PUPA, "refund.request", refund(50_000));
-    let id = all.makes(CAROL, "payout.propose", json!({"refunds": true}));
-    let payout = all.payout(&id);
-    let doubts = |all: &Federation| {
-        let it = query::payout_doubts(&all.state, &payout);
-        (it.doubtful_sats.0, it.recipients_owe_sats.0)
-    };
-    assert_eq!(doubts(&all), (50_000, 0));
-    vanish(&mut all, &paid);
-    assert_eq!(doubts(&all), (0, 50_000));
-    all.upgrade_to(NEWEST);
+fn an_old_payout_of_a_vanished_payment_is_not_approved_after_the_switch() {
+    let mut all = Federation::switched("proposed refund of a vanished top-up");
+    let payout = all.only_payout();
+    let doubts = query::payout_doubts(&all.state, &payout);
+    assert_eq!(
+        (doubts.doubtful_sats.0, doubts.recipients_owe_sats.0),
+        (0, 50_000)
+    );
     assert_eq!(
         all.approve_payout(DAVE, &payout).unwrap_err().rule,
         "payout.debtor"
     );
-    all.does(CAROL, "payout.cancel", json!({"payout_id": id}));
+    all.does(CAROL, "payout.cancel", json!({"payout_id": payout.id}));
     assert_eq!(pay_out(&mut all, "refunds"), "payout.not_final");
 }
 
 #[test]
 fn payouts_wait_for_the_payments_that_were_counted_before_the_upgrade() {
-    let mut all = shop(2);
-    top_up(&mut all, PUPA, 50_000);
-    all.does(PUPA, "tab.transfer", gift("cashier", 50_000));
-    all.upgrade_to(NEWEST);
+    let mut all = Federation::switched("gift from a fresh top-up");
     all.does(CASHIER, "refund.request", refund(50_000));
     assert_eq!(pay_out(&mut all, "refunds"), "payment.not_final");
     bury(&mut all);
@@ -41,7 +32,7 @@ fn payouts_wait_for_the_payments_that_were_counted_before_the_upgrade() {
 
 #[test]
 fn an_expense_and_a_higher_fee_for_it_are_paid_from_final_income_only() {
-    let mut all = shop(NEWEST);
+    let mut all = shop();
     for _ in 0..2 {
         let vend = all.guest_quote();
         pay(&mut all, vend.address_index, PRICE);
@@ -60,27 +51,20 @@ fn an_expense_and_a_higher_fee_for_it_are_paid_from_final_income_only() {
 }
 
 #[test]
-fn the_review_of_an_expense_warns_while_its_income_is_not_final_or_has_vanished() {
-    for version in [2, NEWEST] {
-        let mut all = shop(version);
-        let paid = [(); 2].map(|()| {
-            let vend = all.guest_quote();
-            let paid = pay(&mut all, vend.address_index, PRICE);
-            all.finish(&vend, Outcome::Dispensed);
-            paid
-        });
-        if version == NEWEST {
-            bury(&mut all);
-        }
-        let payout = all.propose_payout(CAROL, &[1_000]).unwrap();
-        let warns =
-            |all: &Federation| query::payout_doubts(&all.state, &payout).doubtful_sats.0 > 0;
-        assert_eq!(warns(&all), version == 2);
-        bury(&mut all);
-        assert!(!warns(&all));
-        vanish(&mut all, &paid[1]);
-        assert!(warns(&all));
-    }
+fn the_review_of_an_expense_warns_if_its_income_has_vanished() {
+    let mut all = shop();
+    let paid = [(); 2].map(|()| {
+        let vend = all.guest_quote();
+        let paid = pay(&mut all, vend.address_index, PRICE);
+        all.finish(&vend, Outcome::Dispensed);
+        paid
+    });
+    bury(&mut all);
+    let payout = all.propose_payout(CAROL, &[1_000]).unwrap();
+    let warns = |all: &Federation| query::payout_doubts(&all.state, &payout).doubtful_sats.0 > 0;
+    assert!(!warns(&all));
+    vanish(&mut all, &paid[1]);
+    assert!(warns(&all));
 }
 
 #[test]
@@ -115,32 +99,31 @@ fn a_payout_settles_only_when_a_quorum_still_sees_its_block_six_deep() {
 
 #[test]
 fn an_approved_payout_whose_money_has_vanished_can_only_be_cancelled() {
-    for rules in [2, NEWEST] {
-        let mut all = shop(rules);
-        let paid = top_up(&mut all, PUPA, 50_000);
-        if rules == NEWEST {
-            bury(&mut all);
-        }
-        all.does(PUPA, "refund.request", refund(50_000));
-        let id = all.makes(CAROL, "payout.propose", json!({"refunds": true}));
-        let payout = all.approve_payout(DAVE, &all.payout(&id)).unwrap();
-        all.signed_by(&payout, &[0]);
-        vanish(&mut all, &paid);
-        if rules == 2 {
-            all.upgrade_to(NEWEST);
-        }
+    let mut all = shop();
+    let paid = top_up(&mut all, PUPA, 50_000);
+    bury(&mut all);
+    all.does(PUPA, "refund.request", refund(50_000));
+    let id = all.makes(CAROL, "payout.propose", json!({"refunds": true}));
+    let payout = all.approve_payout(DAVE, &all.payout(&id)).unwrap();
+    all.signed_by(&payout, &[0]);
+    vanish(&mut all, &paid);
+    for mut all in [
+        all,
+        Federation::switched("signed refund of a vanished top-up"),
+    ] {
+        let payout = all.only_payout();
         let refusal = all
             .hand_in(&payout, signed(newest(&payout), 1))
             .unwrap_err();
         assert_eq!(refusal.rule, "payout.debtor");
-        all.does(CAROL, "payout.cancel", json!({"payout_id": id}));
+        all.does(CAROL, "payout.cancel", json!({"payout_id": payout.id}));
         all.signed_by(&payout, &[0, 1]);
     }
 }
 
 #[test]
 fn a_recipient_cannot_stop_a_payout_of_final_money_by_running_up_a_debt() {
-    let mut all = shop(NEWEST);
+    let mut all = shop();
     all.does(BOB, "tab.transfer", gift("pupa", 50_000));
     for seed in [BOB, PUPA] {
         all.does(seed, "refund.request", refund(50_000));

@@ -5,19 +5,18 @@ use crate::common::{MACHINE, PRICE};
 
 #[test]
 fn a_member_whom_somebody_else_has_named_as_the_buyer_loses_nothing() {
-    for (rules, seed) in [
-        (NEWEST, MALLORY),
-        (NEWEST, MACHINE),
-        (NEWEST, NODES[0]),
-        (2, MALLORY),
-    ] {
-        let mut all = shop(rules);
+    let sold = [MALLORY, MACHINE, NODES[0]].map(|seed| {
+        let mut all = shop();
         let vend = quote(&mut all, seed, "bob", false);
-        let paid = pay(&mut all, vend.address_index, PRICE + 400);
+        pay(&mut all, vend.address_index, PRICE + 400);
         all.finish(&vend, Outcome::Dispensed);
-        if rules == 2 {
-            all.upgrade_to(NEWEST);
-        }
+        all
+    });
+    for mut all in sold
+        .into_iter()
+        .chain([Federation::switched("sale in another name")])
+    {
+        let paid = last_paid(&all);
         vanish(&mut all, &paid);
         assert_eq!(tab(&all, "bob"), (200_000, 0));
         mine(&mut all, &paid);
@@ -42,7 +41,7 @@ fn a_replaced_payment_in_a_members_name_does_not_cost_them_their_trust() {
 
 #[test]
 fn whoever_redeems_a_claim_gives_back_only_what_they_got() {
-    let mut all = shop(NEWEST);
+    let mut all = shop();
     let vend = quote(&mut all, BOB, "", false);
     let paid = pay(&mut all, vend.address_index, PRICE + 1);
     all.finish(&vend, Outcome::Dispensed);
@@ -53,7 +52,7 @@ fn whoever_redeems_a_claim_gives_back_only_what_they_got() {
 
 #[test]
 fn shares_are_taken_back_and_return_when_the_debt_is_paid_with_final_money() {
-    let mut all = shop(NEWEST);
+    let mut all = shop();
     let paid = top_up(&mut all, PUPA, 2 * PRICE);
     let [first, second] = [(); 2].map(|()| quote(&mut all, PUPA, "pupa", true));
     all.finish(&first, Outcome::Dispensed);
@@ -71,7 +70,7 @@ fn shares_are_taken_back_and_return_when_the_debt_is_paid_with_final_money() {
 
 #[test]
 fn a_share_is_set_off_against_an_operators_debt_when_it_is_final() {
-    let mut all = shop(NEWEST);
+    let mut all = shop();
     all.does(MALLORY, "tab.cash", cash("pupa", 1_000));
     let vend = all.guest_quote();
     pay(&mut all, vend.address_index, PRICE);
@@ -83,7 +82,7 @@ fn a_share_is_set_off_against_an_operators_debt_when_it_is_final() {
 
 #[test]
 fn a_strangers_payment_of_an_invoice_reopens_it_and_leaves_the_tab_alone() {
-    let mut all = shop(NEWEST);
+    let mut all = shop();
     all.does(OPERATOR, "club.set", club("hall", 3_000));
     let address_index = query::meta(&all.state).next_address_index;
     all.does(OPERATOR, "membership.set", enrol("hall", "bob"));
@@ -102,7 +101,7 @@ fn a_strangers_payment_of_an_invoice_reopens_it_and_leaves_the_tab_alone() {
 
 #[test]
 fn a_sale_rests_on_a_limited_number_of_provisional_payments() {
-    let mut all = shop(NEWEST);
+    let mut all = shop();
     let (vend, first) = (all.guest_quote(), top_up(&mut all, PUPA, 46));
     pay(&mut all, vend.address_index, 46);
     for _ in 0..32 {
