@@ -85,10 +85,7 @@ impl Workload {
         signer: impl Fn(u16) -> String,
         payload: impl Fn(u16) -> P,
     ) -> Result<Self> {
-        let genesis = Genesis {
-            rules: NEWEST,
-            ..genesis()?
-        };
+        let genesis = genesis()?;
         let cluster = cluster_id(&genesis);
         let applied = dctrl_ledger::genesis(&genesis).map_err(|faults| anyhow!("{faults:?}"))?;
         let mut state = MemoryState::default();

@@ -1,11 +1,8 @@
 //! `dctrl-node`: one operator's node, and the tools that belong to it.
 
 use std::{
-    env,
     net::SocketAddr,
-    os::unix::process::CommandExt,
     path::{Path, PathBuf},
-    process,
     time::Duration,
 };
 
@@ -228,22 +225,7 @@ impl Db {
     }
 }
 
-/// The hidden commands `opaque`, `fill` and `run --fill` are released, so they still work wherever
-/// the benchmarks' program, which implements them, stands next to this one.
-fn forward_benchmark_command() {
-    let all = Vec::from_iter(env::args_os().skip(1));
-    let is_command = all.first().is_some_and(|it| it == "opaque" || it == "fill");
-    if is_command || all.iter().any(|it| it == "--fill") {
-        let own = env::current_exe().unwrap_or_default();
-        let program = own.with_file_name("dctrl-bench-node");
-        let error = process::Command::new(&program).args(all).exec();
-        eprintln!("this command needs {}: {error}", program.display());
-        exit::now(exit::OTHER);
-    }
-}
-
 fn main() {
-    forward_benchmark_command();
     dctrl_node::memory::share_heaps();
     let arguments = Arguments::parse();
     log_through(

@@ -202,6 +202,14 @@ pub fn unknown(name: &str, protocol_version: u32) -> Refusal {
     Refusal::rule(RefusalCode::Notfound, "action.name", message)
 }
 
+/// The answer to anything that the federation's protocol version cannot do yet.
+#[must_use]
+pub fn needs_upgrade() -> Refusal {
+    let message =
+        "This needs all servers to be upgraded. Ask an operator to install the newest release.";
+    Refusal::rule(RefusalCode::Precond, "protocol.version", message)
+}
+
 /// The body of an action, ready to be encoded and signed.
 #[must_use]
 pub fn body<P: Payload>(

@@ -1,6 +1,5 @@
 //! The kinds of email and their templates.
 
-use crate::protocol_version::Change;
 use crate::v1::{MailKind, MailTemplate, Person, Refusal, RefusalCode};
 
 /// How long a node has the exclusive right to send an email that it has claimed.
@@ -41,26 +40,6 @@ impl MailKind {
         self.as_str_name()
             .trim_start_matches("MAIL_KIND_")
             .to_lowercase()
-    }
-
-    /// The change that introduced it.
-    #[must_use]
-    pub fn since(self) -> Change {
-        if self == Self::Freeze {
-            Change::SpendingFreeze
-        } else if self == Self::Donation {
-            Change::WholeBooks
-        } else if self == Self::Workshop {
-            Change::Workshop
-        } else if self == Self::Card {
-            Change::Cards
-        } else if self >= Self::Price {
-            Change::MemberRecords
-        } else if self >= Self::LowBalance {
-            Change::MoreEmails
-        } else {
-            Change::Clubs
-        }
     }
 
     /// The priority of this kind of email.
@@ -183,7 +162,7 @@ pub fn single_braces(mut text: &str) -> String {
 
 impl MailTemplate {
     /// As [`Self::check`], and also refuses the placeholders of other programs, which members would
-    /// read as they are. Protocol version 1 accepts those.
+    /// read as they are.
     ///
     /// # Errors
     /// INVALID if either check fails.

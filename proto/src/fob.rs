@@ -95,8 +95,8 @@ impl Tap {
         }
     }
 
-    /// Pays for one vend, and for no other. `secret` is missing only for a PIN from before protocol
-    /// version 2.
+    /// Pays for one vend, and for no other. `secret` is missing only for an old PIN that was set
+    /// without one.
     #[must_use]
     pub fn pay(
         &self,

@@ -37,7 +37,7 @@ impl Nodes {
         let base = ports.base();
         let mut processes = Vec::new();
         for index in 0..arguments.nodes {
-            let mut command = Command::new(programs.node());
+            let mut command = Command::new(programs.bench_node());
             command.arg("opaque");
             command.args(["--index", &index.to_string()]);
             command.args(["--nodes", &arguments.nodes.to_string()]);

@@ -24,8 +24,6 @@ pub(super) struct Cashier {
     currency: String,
     /// What was last sent to the driver; it counts down from there.
     due: Option<u32>,
-    /// The federation uses a protocol version with cash: it has kept the words of a report.
-    is_understood: bool,
 }
 
 impl Cashier {
@@ -38,7 +36,6 @@ impl Cashier {
             driver: Arc::clone(&drivers[at]),
             currency: config.currency()?,
             due: None,
-            is_understood: false,
         })
     }
 }
@@ -49,8 +46,7 @@ impl Agent {
         let (Some(cashier), Some(screen)) = (&mut self.cashier, &self.screen) else {
             return;
         };
-        let can = cashier.is_understood
-            && cashier.driver.health().is_ok()
+        let can = cashier.driver.health().is_ok()
             && self.machine.not_ready().is_none()
             && self.machine.durable().stage == crate::machine::Stage::Idle
             && self.machine.durable().reports.len() <= BACKLOG_MAX
@@ -91,20 +87,14 @@ impl Agent {
         let Some(cashier) = &mut self.cashier else {
             return;
         };
-        match &frame.body.event {
-            Some(Event::Report(it)) => {
-                cashier.is_understood |= it.report.iter().any(|report| !report.words.is_empty())
-            }
-            Some(Event::Change(order))
-                if order.currency == cashier.currency
-                    && self.machine.is_fresh(clock::now(), frame, CHANGE_LIFE_MS) =>
-            {
-                cashier
-                    .driver
-                    .pay_out(u32::try_from(order.amount).unwrap_or_default());
-                cashier.due = None;
-            }
-            _ => {}
+        if let Some(Event::Change(order)) = &frame.body.event
+            && order.currency == cashier.currency
+            && self.machine.is_fresh(clock::now(), frame, CHANGE_LIFE_MS)
+        {
+            cashier
+                .driver
+                .pay_out(u32::try_from(order.amount).unwrap_or_default());
+            cashier.due = None;
         }
     }
 }

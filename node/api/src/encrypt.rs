@@ -7,7 +7,6 @@ use dctrl_ledger::StateRead;
 use dctrl_ledger::personal::{self, ActionTexts, TextUse, Viewer};
 use dctrl_ledger::query::{self, ClearText, KeyChoice};
 use dctrl_proto::action::{self, Description};
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::text::{self, Encrypted, Privacy, TextField};
 use dctrl_proto::v1::{
     ActionBody, DataKeeper, EncryptTextsReply, EncryptedRow, EncryptedText, Refusal, RefusalCode,
@@ -163,7 +162,7 @@ impl<'s> Encryptor<'s> {
             crate::refusal::wrong_field("action.body", "body", "This is not an action.")
         })?;
         let action = action::find(&body.name)?;
-        if !action.has_personal_texts || !Change::EncryptedTexts.is_in(query::meta(state).rules) {
+        if !action.has_personal_texts {
             return Ok(unchanged());
         }
         let decryptor = Decryptor::lazy(state, self.keyring.clone(), || Viewer::of_key(state, key));

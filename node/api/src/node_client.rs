@@ -6,7 +6,6 @@ use dctrl_auth::Identity;
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::{
     action::Payload,
-    protocol_version::Change,
     v1::{Refusal, RefusalCode},
 };
 use tokio::sync::watch;
@@ -62,7 +61,7 @@ impl NodeClient {
     }
 
     /// Calls `read` with a snapshot and this node's name. Returns the default while the node is
-    /// in no roster, and in protocol version 0, which has no jobs.
+    /// in no roster.
     pub async fn read<T: Default + Send + 'static>(
         &self,
         read: impl FnOnce(&dyn StateRead, &str) -> T + Send + 'static,
@@ -70,9 +69,7 @@ impl NodeClient {
         let key = self.identity.public_key();
         let found = crate::read::read(self.service.gateway(), move |state| {
             let roster = query::roster(state);
-            let own = roster
-                .with_key(&key)
-                .filter(|_| Change::Clubs.is_in(query::meta(state).rules));
+            let own = roster.with_key(&key);
             Ok(own.map(|own| read(state, own.name())))
         });
         found.await.ok().flatten().unwrap_or_default()

@@ -27,6 +27,7 @@ pub(crate) mod keys;
 pub(crate) mod meter;
 pub(crate) mod migration;
 pub(crate) mod money;
+pub(crate) mod needs_upgrade;
 pub(crate) mod page;
 pub(crate) mod personal;
 pub(crate) mod protocol_version;

@@ -14,7 +14,6 @@ use dctrl_ledger::query;
 use dctrl_proto::{
     member_key,
     proposal::decision_id,
-    protocol_version::Change,
     server,
     v1::{
         Decision, DecisionApprove, DecisionPropose, KeyRevoke, Member, MemberChange, MemberId,
@@ -101,10 +100,9 @@ impl OwnerWatch {
     async fn name(&self, key: &Identity) -> Result<()> {
         let (node, public) = (self.client.identity.public_key(), key.public_key().to_vec());
         let is_due = self.read(|state| {
-            Change::Succession.is_in(query::meta(state).rules)
-                && query::roster(state)
-                    .with_key(&node)
-                    .is_some_and(|own| query::server_key(state, own).as_ref() != Some(&public))
+            query::roster(state)
+                .with_key(&node)
+                .is_some_and(|own| query::server_key(state, own).as_ref() != Some(&public))
         });
         if is_due {
             let proof = key

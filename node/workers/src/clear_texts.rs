@@ -6,7 +6,6 @@ use std::time::{Duration, Instant};
 use dctrl_api::NodeClient;
 use dctrl_client::worker::{Context, Error, Next, Worker};
 use dctrl_ledger::query;
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{EncryptedRow, Refusal, TextEncrypt};
 use prost::Message;
 
@@ -53,9 +52,7 @@ impl ClearTextWorker {
 
     async fn go_on(&mut self) -> Result<Next, Refusal> {
         let changed = self.client.read(|state, node| {
-            let is_ready = Change::EncryptedTexts.is_in(query::meta(state).rules)
-                && query::custodian(state, node).is_some();
-            is_ready.then(|| query::text_custody_changed(state))
+            query::custodian(state, node).map(|_| query::text_custody_changed(state))
         });
         let Some(changed) = changed.await else {
             return Ok(Next::Idle);

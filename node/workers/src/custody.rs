@@ -5,7 +5,6 @@ use dctrl_api::node_client::{NodeClient, unavailable};
 use dctrl_client::worker::{Context, Error, Next, Worker};
 use dctrl_ledger::StateRead;
 use dctrl_ledger::query::{self, KeyCustody, PersonsSeen};
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     DataKeeper, KeeperAnnounce, PersonShare, Refusal, RefusalCode, SiteId, TextKeyShare,
 };
@@ -69,21 +68,14 @@ impl CustodyWorker {
             return Err(unavailable(trouble));
         }
         let (before, sends_mail) = (self.done.clone(), self.sends_mail);
-        let read = self.client.read(move |state, node| {
-            let has_texts = Change::EncryptedTexts.is_in(query::meta(state).rules);
-            // Before that, a federation without clubs and email needs no data custodian.
-            (has_texts || sends_mail || query::persons_changed(state) > 0)
-                .then(|| (has_texts, custody(state, node, before)))
-        });
-        let Some((has_texts, (seen, custody))) = read.await else {
+        let read = self
+            .client
+            .read(move |state, node| Some(custody(state, node, before)));
+        let Some((seen, custody)) = read.await else {
             return Ok(());
         };
         let custodian = custody.custodian.clone();
-        let pages_url = if has_texts {
-            self.pages_url.as_str()
-        } else {
-            ""
-        };
+        let pages_url = self.pages_url.as_str();
         if custody.is_partial
             && custody.persons.is_empty()
             && custody.text_keys.is_empty()

@@ -133,7 +133,7 @@ impl<'f> User<'f> {
     }
 
     /// Sets up [`PASSWORD`] through the pages, and returns the recovery codes. `limits` are
-    /// options of `dctrl key add`, such as `--day 2000 --desk`.
+    /// options of `dctrl key add`, such as `--day 2000 --admin`.
     #[track_caller]
     pub fn set_password(&self, limits: &str) -> Vec<String> {
         let mut browser = self.browser_without_key();
@@ -158,7 +158,7 @@ impl<'f> User<'f> {
     #[track_caller]
     #[must_use]
     pub fn sign_in(&self) -> Browser {
-        let codes = self.set_password("--day 20000 --desk");
+        let codes = self.set_password("--day 20000 --admin");
         let mut browser = self.browser_without_key();
         browser.sign_in(&self.id, &codes[0]);
         browser

@@ -241,7 +241,7 @@ impl Federation {
     /// # Errors
     /// If the program is missing.
     pub fn start_node_filled(&mut self, node: usize, actions: u64) -> Result<()> {
-        let mut command = Command::new(self.programs.node());
+        let mut command = Command::new(self.programs.bench_node());
         command.args(["run", "--config"]);
         command.arg(self.node_dir(node).join("node.toml"));
         command.args(["--fill", &actions.to_string(), "--fill-key"]);
@@ -255,7 +255,7 @@ impl Federation {
     /// # Errors
     /// If the program ends otherwise, or not in time.
     pub async fn fill_node(&mut self, node: usize, actions: u64, limit: Duration) -> Result<()> {
-        let mut command = Command::new(self.programs.node());
+        let mut command = Command::new(self.programs.bench_node());
         command.args(["fill", "--actions", &actions.to_string(), "--config"]);
         command.arg(self.node_dir(node).join("node.toml"));
         command.arg("--key");

@@ -62,6 +62,12 @@ impl Programs {
         self.folder.join("dctrl-node")
     }
 
+    /// The node of the benchmarks, which `cargo xtask bench` builds.
+    #[must_use]
+    pub fn bench_node(&self) -> PathBuf {
+        self.folder.join("dctrl-bench-node")
+    }
+
     /// The command line.
     #[must_use]
     pub fn cli(&self) -> PathBuf {

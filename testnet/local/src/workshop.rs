@@ -145,7 +145,7 @@ pub async fn submit(
 pub async fn records(federation: &Federation, topic: &str) -> Result<Vec<Value>> {
     let printed = federation
         .cli()
-        .run(&["--json", "facts", topic])
+        .run(&["--json", "records", topic])
         .await?
         .ok()?;
     let name = topic.replace('-', "_");

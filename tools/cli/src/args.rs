@@ -88,7 +88,7 @@ pub struct Cli {
     pub command: Command,
 }
 
-/// The commands, in the order of their groups in `help.rs`. An alias is a released name, and must stay.
+/// The commands, in the order of their groups in `help.rs`.
 #[derive(Debug, Subcommand)]
 pub enum Command {
     /// Show whether a node and the federation are working
@@ -133,7 +133,6 @@ pub enum Command {
     #[command(subcommand)]
     Wallet(WalletCommand),
     /// Show every account in the federation's bitcoin books
-    #[command(alias = "balance")]
     TrialBalance(BalanceArgs),
     /// Show and pay what operators owe, and show the wallet's cover
     #[command(subcommand)]
@@ -142,10 +141,10 @@ pub enum Command {
     #[command(subcommand)]
     Export(ExportCommand),
     /// Buy something, or follow or resolve one sale
-    #[command(subcommand, alias = "vend")]
+    #[command(subcommand)]
     Sale(VendCommand),
     /// List sales
-    #[command(subcommand, alias = "vends")]
+    #[command(subcommand)]
     Sales(VendsCommand),
     /// Add and change products and their list prices
     #[command(subcommand)]
@@ -169,7 +168,7 @@ pub enum Command {
     #[command(subcommand)]
     Dues(DuesCommand),
     /// Email members, edit templates and handle bounces
-    #[command(subcommand, alias = "mail")]
+    #[command(subcommand)]
     Email(MailCommand),
     /// Propose, sign and end contracts
     #[command(subcommand)]
@@ -178,7 +177,7 @@ pub enum Command {
     #[command(subcommand)]
     Doors(DoorsCommand),
     /// Keep members' balances in a site's own currency
-    #[command(subcommand, alias = "accounts")]
+    #[command(subcommand)]
     Balances(crate::commands::accounts::AccountsCommand),
     /// Hand out and block key fobs, and set spending limits
     #[command(subcommand)]
@@ -189,10 +188,10 @@ pub enum Command {
     #[command(subcommand)]
     Lists(ListsCommand),
     /// Add, claim and confirm tasks such as chores and pledges
-    #[command(subcommand, alias = "promises")]
+    #[command(subcommand)]
     Tasks(TasksCommand),
     /// Lend and reserve equipment, or send it to another site
-    #[command(subcommand, alias = "assets")]
+    #[command(subcommand)]
     Equipment(EquipmentCommand),
     /// Read and write messages to the members of a site
     #[command(subcommand)]
@@ -210,7 +209,7 @@ pub enum Command {
     #[command(subcommand)]
     Releases(ReleasesCommand),
     /// Run your own scripts for prices, promotions and alerts
-    #[command(subcommand, alias = "programs")]
+    #[command(subcommand)]
     Scripts(ProgramsCommand),
     /// Send a site's events to a URL
     #[command(subcommand)]
@@ -234,7 +233,7 @@ pub enum Command {
     #[command(subcommand)]
     Visits(VisitsCommand),
     /// Manage side chains, which store readings from machines
-    #[command(subcommand, alias = "chains")]
+    #[command(subcommand)]
     SideChains(ChainsCommand),
     /// Check the log, books and coins without trusting a node
     Audit(AuditArgs),
@@ -247,7 +246,6 @@ pub enum Command {
     /// Show events, checking the signatures of each
     Events(EventsArgs),
     /// List the current records of a topic, as one node has them
-    #[command(alias = "facts")]
     Records(RecordsArgs),
     /// Explain and draw how the nodes reached consensus
     #[command(subcommand)]
@@ -292,51 +290,6 @@ mod tests {
     #[test]
     fn the_command_table_is_consistent() {
         Cli::command().debug_assert();
-    }
-
-    #[test]
-    fn a_released_name_does_what_its_successor_does() {
-        let parsed = |line: &str| {
-            let words = ["dctrl"].into_iter().chain(line.split(' '));
-            let matches = Cli::command().try_get_matches_from(words);
-            matches.unwrap_or_else(|error| panic!("{line}: {error}"))
-        };
-        for (released, today, rest) in [
-            ("accounts", "balances", "undo m1 s1"),
-            ("assets", "equipment", "back drill"),
-            ("balance", "trial-balance", "--prefix tab"),
-            ("chains", "side-chains", "close hall"),
-            (
-                "decisions propose-rules",
-                "decisions propose-policy",
-                "a.toml",
-            ),
-            ("facts", "records", "tab"),
-            ("mail", "email", "resend lab"),
-            ("programs", "scripts", "list"),
-            ("promises", "tasks", "claim chores Sweep"),
-            ("vend", "sale", "show v1"),
-            ("vends", "sales", "list"),
-            (
-                "federation gather a.card --rules",
-                "federation gather a.card --policy",
-                "a.toml",
-            ),
-            ("key add --desk", "key add --admin", "a.key"),
-            (
-                "members details --mail",
-                "members details --email",
-                "a@example.org",
-            ),
-            (
-                "visits begin south --purse",
-                "visits begin south --prepaid",
-                "5000",
-            ),
-        ] {
-            let [old, new] = [released, today].map(|it| parsed(&format!("{it} {rest}")));
-            assert_eq!(old, new, "{released}");
-        }
     }
 
     #[test]

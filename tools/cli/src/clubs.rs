@@ -3,7 +3,6 @@
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     AccountList, BankReply, BooksReply, Club, ClubReply, GetBankRequest, GetBooksRequest,
     GetCallerRequest, GetClubRequest, GetMembershipRequest, GetReportRequest, ListAccountsRequest,
@@ -212,15 +211,4 @@ pub(crate) fn save(
     context.out.show(&json!({"file": path}), |_| {
         format!("wrote {}\n", path.display())
     })
-}
-
-/// Refuses an option that an older protocol version would silently drop.
-pub(crate) async fn require_dated_changes(context: &mut Context) -> Result<(), Failure> {
-    match Change::DatedChanges.is_in(context.protocol_version().await?) {
-        true => Ok(()),
-        false => Err(Failure::usage(
-            "rules.version",
-            "this option needs protocol version 3",
-        )),
-    }
 }

@@ -4,12 +4,7 @@ use std::{path::Path, sync::Arc};
 
 use dctrl_auth::{Identity, token};
 use dctrl_host::{clock, settings::read_genesis};
-use dctrl_proto::{
-    genesis::cluster_id,
-    node_channel::NodeTokens,
-    protocol_version::Change,
-    v1::{Genesis, GetStatusRequest},
-};
+use dctrl_proto::{genesis::cluster_id, node_channel::NodeTokens, v1::Genesis};
 
 use crate::{
     config::Config, failure::Failure, nodes::Nodes, options::Global, output::Output,
@@ -31,33 +26,6 @@ pub struct Context {
 }
 
 impl Context {
-    /// The protocol version that the federation runs now.
-    ///
-    /// # Errors
-    /// No node answers.
-    pub async fn protocol_version(&self) -> Result<u32, Failure> {
-        let status = self
-            .nodes
-            .query(async |mut client| client.get_status(GetStatusRequest {}).await);
-        Ok(status.await?.reply.rules)
-    }
-
-    /// Refuses what an older protocol version would ignore. `what` names it for the user.
-    ///
-    /// # Errors
-    /// The federation runs an older version, or no node answers.
-    pub async fn require_version(&self, change: Change, what: &str) -> Result<(), Failure> {
-        let (version, since) = (self.protocol_version().await?, change.version());
-        if change.is_in(version) {
-            return Ok(());
-        }
-        let message = format!(
-            "{what} needs protocol version {since}, and this federation runs version {version}: \
-             see `dctrl nodes upgrade`"
-        );
-        Err(Failure::usage("protocol.version", message))
-    }
-
     /// Settings from file, environment and flags, in rising order of precedence.
     ///
     /// # Errors

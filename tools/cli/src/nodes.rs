@@ -21,7 +21,7 @@ use crate::{failure::Failure, output::Answered};
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
 /// How long a node may take to answer a question about state.
 pub const QUERY_TIMEOUT: Duration = Duration::from_secs(5);
-/// Longest answer, bytes. Protocol version 1 does not limit the size of an event or a record.
+/// Longest answer, bytes. Old events and records can be of any size.
 const ANSWER_BYTES_MAX: usize = 256 * 1024 * 1024;
 /// A silent connection is checked after this.
 const KEEPALIVE: Duration = Duration::from_secs(10);

@@ -8,7 +8,6 @@ use dctrl_proto::action::{Description, Payload};
 use dctrl_proto::text::{self, Encrypted, TextField, Texts};
 use dctrl_proto::v1::{ActionBody, DecryptTextsRequest, EncryptTextsRequest, InvitationAccept};
 use prost::Message;
-use tonic::{Code, Response};
 
 use crate::context::{Context, tokens_of};
 use crate::failure::Failure;
@@ -56,17 +55,11 @@ pub(crate) async fn encrypt(
         context.genesis()?,
     ));
     let asked = nodes.ask(ENCRYPT_TIMEOUT, async |mut client| {
-        match client.encrypt_texts(probe.clone()).await {
-            // An older node, whose federation cannot run a protocol version with encrypted texts.
-            Err(status) if status.code() == Code::Unimplemented => Ok(Response::new(None)),
-            Err(status) => Err(status),
-            Ok(_) => Ok(client.encrypt_texts(request.clone()).await?.map(Some)),
-        }
+        client.encrypt_texts(probe.clone()).await?;
+        client.encrypt_texts(request.clone()).await
     });
     let answer = asked.await?;
-    let Some(reply) = answer.reply else {
-        return Ok(body.payload);
-    };
+    let reply = answer.reply;
     checked(action, &body.payload, &reply.body, &reply.salts).ok_or_else(|| Failure::Unverified {
         rule: "text.commitment",
         message: format!(

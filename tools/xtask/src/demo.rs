@@ -22,7 +22,6 @@ use crate::{
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Chain {
     /// The chain simulated by `dctrl-node sim-chain`: nothing to install.
-    #[value(alias = "sim")]
     Simulated,
     /// A real bitcoind on regtest.
     Bitcoind,

@@ -128,7 +128,6 @@ enum Extra {
     /// Fetch Exim, the mail server of journeys, into the cache folder.
     Mail,
     /// Fetch Docker Engine, QEMU and a kernel, which tests run add-ons with, into the cache folder.
-    #[command(alias = "cages")]
     Sandboxes,
     /// Fetch PostgreSQL into the cache folder, unless it is installed.
     Postgres,

@@ -39,7 +39,7 @@ fn genesis() -> Genesis {
     let member = |(at, id): (usize, &&str)| json!({"id": id, "name": format!("{id} Müller"), "key": key(at), "status": "Active", "roles": [if at == 0 { "operator" } else { "member" }]});
     let endpoint = |port: u16| format!("tcp://192.0.2.1:{port}");
     serde_json::from_value(json!({
-        "name": "test", "network": "regtest", "rules": 1, "created_at_ms": START_MS,
+        "name": "test", "network": "regtest", "rules": dctrl_proto::protocol_version::NEWEST, "created_at_ms": START_MS,
         "chain_genesis_hash": hex::encode(simulated_chain_genesis()),
         "descriptor": include_str!("../../tests/api/support/descriptor.txt").trim(),
         "nodes": [{"name": "a", "key": key(9), "curve_key": key(10), "gossip_endpoint": endpoint(1), "bus_endpoint": endpoint(2), "door_endpoint": endpoint(3)}],

@@ -18,7 +18,7 @@ pub struct Request {
     pub curve_key: [u8; 32],
     /// Whether it has a lock.
     pub is_door: bool,
-    /// Whether it switches tools. Older agents do not say, and their codes must stay the same.
+    /// Whether it switches tools. It is left out if false, and the code covers these very bytes.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_workshop: bool,
     /// Whether it has a fob reader, but no fob key.

@@ -177,11 +177,7 @@ pub struct AnnualReport {
 impl AnnualReport {
     /// # Errors
     /// Any error from `reader`.
-    pub async fn read<R: ClubReader>(
-        reader: &R,
-        (club, protocol_version): (&Club, u32),
-        year: i16,
-    ) -> Result<Self, R::Error> {
+    pub async fn read<R: ClubReader>(reader: &R, club: &Club, year: i16) -> Result<Self, R::Error> {
         let site_id = &club.site_id;
         let members = of_year(reader, site_id, year, ReportKind::Members, 0).await?;
         let height = members.request.as_ref().map_or(0, |it| it.height);
@@ -190,7 +186,7 @@ impl AnnualReport {
             members,
             income: of_year(reader, site_id, year, ReportKind::Income, height).await?,
             balances: of_year(reader, site_id, year, ReportKind::Balances, height).await?,
-            books: Year::read(reader, (club, protocol_version), year).await?,
+            books: Year::read(reader, club, year).await?,
             stock: of_year(reader, site_id, year, ReportKind::Stock, height).await?,
         })
     }

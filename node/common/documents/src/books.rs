@@ -6,10 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_proto::account::books;
 use dctrl_proto::calendar::Day;
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
-    Attachment, BookDay, BookLine, BookSettings, BooksList, BooksReply, Club, EntryKind,
-    ExpenseClaim, Report, ReportKind, SiteEntry, SitePosting,
+    Attachment, BookDay, BookLine, BookSettings, BooksList, Club, EntryKind, ExpenseClaim, Report,
+    ReportKind, SiteEntry, SitePosting,
 };
 use dctrl_ui::club_reader::ClubReader;
 
@@ -171,35 +170,22 @@ impl Year {
 
     /// # Errors
     /// Any error from `reader`.
-    pub async fn read<R: ClubReader>(
-        reader: &R,
-        (club, protocol_version): (&Club, u32),
-        year: i16,
-    ) -> Result<Self, R::Error> {
+    pub async fn read<R: ClubReader>(reader: &R, club: &Club, year: i16) -> Result<Self, R::Error> {
         let (site_id, zone) = (&club.site_id, club.clocks());
         let first = Day::parse(&format!("{year}-01-01")).unwrap_or_default();
         let last = first.first(12).plus(-1);
-        let (mut overview, mut days, mut lines) =
-            (BooksReply::default(), Vec::new(), BTreeMap::new());
-        if Change::WholeBooks.is_in(protocol_version) {
-            overview = reader.books(site_id, BooksList::Unspecified).await?;
-            days = reader.books(site_id, BooksList::Days).await?.days;
-            days.retain(|it| it.day <= last.to_string());
-            // A closed year's lines are corrected in the next one.
-            let (from, to) = (first.first(-12).to_string(), last.to_string());
-            let all = reader.book_lines(site_id, &from, &to).await?;
-            lines = all.into_iter().map(|it| (it.id.clone(), it)).collect();
-        }
-        let mut all = Vec::new();
-        if Change::ClubAccounts.is_in(protocol_version) {
-            let journal = reader.journal(site_id).await?.into_iter();
-            all.extend(
-                journal
-                    .map(|it| (it.day(&zone), it))
-                    .filter(|(day, _)| *day <= last),
-            );
-        }
-        let (mut earlier, within): (Vec<_>, _) = all.into_iter().partition(|(day, _)| *day < first);
+        let overview = reader.books(site_id, BooksList::Unspecified).await?;
+        let mut days = reader.books(site_id, BooksList::Days).await?.days;
+        days.retain(|it| it.day <= last.to_string());
+        // A closed year's lines are corrected in the next one.
+        let (from, to) = (first.first(-12).to_string(), last.to_string());
+        let lines = reader.book_lines(site_id, &from, &to).await?;
+        let lines = BTreeMap::from_iter(lines.into_iter().map(|it| (it.id.clone(), it)));
+        let journal = reader.journal(site_id).await?.into_iter();
+        let all = journal
+            .map(|it| (it.day(&zone), it))
+            .filter(|(day, _)| *day <= last);
+        let (mut earlier, within): (Vec<_>, _) = all.partition(|(day, _)| *day < first);
         let mut entries = Vec::from_iter(opening(&earlier).map(|it| (first, it)));
         entries.extend(merged(within, &lines));
         earlier.retain(|(day, _)| *day >= first.first(-12));

@@ -150,14 +150,6 @@ pub fn set_tax(invoicing: &mut Invoicing, plan_id: &str, rate: u32) {
     }));
 }
 
-/// Whether an action has details that protocol version 2 would drop.
-#[must_use]
-pub fn needs_version_3(action: &InvoicingSet) -> bool {
-    let is_new =
-        |it: &Invoicing| !it.account_holder.is_empty() || it.taxes.iter().any(|tax| tax.tenths > 0);
-    action.logo.is_some() || action.invoicing.iter().any(is_new)
-}
-
 /// The action that saves a club's details as somebody has typed them.
 #[must_use]
 pub fn save_invoicing(club: &Club, mut typed: Invoicing) -> InvoicingSet {

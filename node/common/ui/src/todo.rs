@@ -105,8 +105,8 @@ pub trait Source {
     async fn uncertain(&self) -> Result<Vec<Vend>, Self::Error>;
     /// The latest payouts. It is only called for officers.
     async fn payouts(&self) -> Result<Vec<Payout>, Self::Error>;
-    /// The wallet's cover, from protocol version 2 on. It is only called for officers.
-    async fn cover(&self) -> Result<Option<Cover>, Self::Error>;
+    /// The wallet's cover. It is only called for officers.
+    async fn cover(&self) -> Result<Cover, Self::Error>;
     /// The contracts that wait for a signature.
     async fn contracts(&self) -> Result<Vec<Contract>, Self::Error>;
     /// A site's club, if it has one.

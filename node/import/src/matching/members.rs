@@ -40,10 +40,8 @@ pub struct Importer<'c> {
     pub billed_from: Option<String>,
     /// The default is the start of the current period instead.
     pub is_unpaid: bool,
-    /// The current time, which identifies the import. 0 if the protocol version cannot undo imports.
+    /// The current time, which identifies the import.
     pub import_ms: u64,
-    /// Whether the protocol version can add a household's new members to an invoice that is issued.
-    pub adjusts_households: bool,
 }
 
 /// What the caller has found out besides the members.
@@ -278,14 +276,13 @@ impl Importer<'_> {
                 (Effect::Add, t!("members-from", terms = terms, day = day))
             }
         };
-        if !is_idle && self.import_ms > 0 {
+        if !is_idle {
             remarks.extend(remember(&before, &mut now, &actions));
         }
         (entry.details, entry.line) = (now.clone(), before.line.or(Some(row.line)));
         directory.add(entry);
-        if !changed.is_empty() || (!is_idle && self.import_ms > 0) {
-            let is_new = self.import_ms > 0 || now.fields() != before.details.fields();
-            let details = is_new.then_some(now);
+        if !changed.is_empty() || !is_idle {
+            let details = Some(now);
             actions.member = Some(PlannedAction { set, details });
         }
         let all = [&start].into_iter().chain(&notice).chain(&remarks);
@@ -412,7 +409,7 @@ impl Importer<'_> {
             only_new: id.is_none(),
             member_id: id.map_or_else(|| directory.fresh_id(&self.club.site_id), MemberId::from),
             site_id: self.club.site_id.clone(),
-            adjusts_household: self.adjusts_households && has_payer(row),
+            adjusts_household: has_payer(row),
             terms,
             joined_on,
             import_ms: self.import_ms,

@@ -18,10 +18,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_proto::action::{Description, Payload};
 use dctrl_proto::calendar::Day;
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
-    BankBook, BankUndo, BookLine, BooksAdd, BooksAssign, BooksBalances, BooksRemove, BooksSet,
-    Club, DirectDebit, DuesTransfer, GetClubRequest, MembershipView,
+    BankBooking, BankUndo, BookLine, BooksAdd, BooksAssign, BooksBalances, BooksRemove, BooksSet,
+    Club, DirectDebit, GetClubRequest, MembershipView,
 };
 use dctrl_ui::club_reader::ClubReader;
 
@@ -47,8 +46,6 @@ pub struct Matcher<'c> {
     pub has_accounts: bool,
     /// Its last direct debits.
     pub debits: Vec<DirectDebit>,
-    /// The federation's protocol version.
-    pub protocol_version: u32,
     /// The current time, which also identifies this import.
     pub now_ms: u64,
 }
@@ -57,10 +54,6 @@ pub struct Matcher<'c> {
 #[derive(Clone, Debug, PartialEq)]
 #[expect(missing_docs, reason = "each action describes itself")]
 pub enum Step {
-    /// In protocol version 1, a transfer is for one member and cannot be undone.
-    Record(DuesTransfer),
-    /// In version 2, only dues and top-ups are booked.
-    Book(BankBook),
     Undo(BankUndo),
     Set(BooksSet),
     Add(BooksAdd),
@@ -77,8 +70,6 @@ impl Step {
             (P::ACTION, payload.encode_to_vec())
         }
         match self {
-            Self::Record(it) => of(it),
-            Self::Book(it) => of(it),
             Self::Undo(it) => of(it),
             Self::Set(it) => of(it),
             Self::Add(it) => of(it),
@@ -107,7 +98,7 @@ pub struct Row {
     pub outcome: Outcome,
     /// The action to submit for it, after those of [`Review::first`].
     pub step: Option<Step>,
-    /// Its line in the books as it will be, from protocol version 3 on.
+    /// Its line in the books as it will be.
     pub line: Option<BookLine>,
     /// Whether an earlier statement has brought it.
     pub is_kept: bool,
@@ -115,6 +106,8 @@ pub struct Row {
     pub suggestion: Option<Suggestion>,
     /// The direct debit whose sum it may be.
     debit: Option<u32>,
+    /// The dues and top-ups that were found in it.
+    booking: Option<BankBooking>,
 }
 
 /// What booking a statement does.
@@ -155,37 +148,6 @@ impl Review {
 }
 
 impl Matcher<'_> {
-    /// Decides about each transfer of a statement, before protocol version 3. `assigned` has
-    /// people's decisions, by line.
-    ///
-    /// # Errors
-    /// The outer error comes from `reader`. The inner one has the line of an assignment, and what
-    /// is wrong with it.
-    pub async fn review<R: ClubReader>(
-        &self,
-        reader: &R,
-        statement: &Statement,
-        assigned: &BTreeMap<usize, Assignment>,
-    ) -> Result<Result<Review, (usize, String)>, R::Error> {
-        let (payers, today) = (Payers::new(self), self.club.clocks().day(self.now_ms));
-        let assigned = match payers.check(statement, assigned) {
-            Ok(assigned) => assigned,
-            Err(why) => return Ok(Err(why)),
-        };
-        let all = statement.transfers.iter().map(|it| it.line).collect();
-        Ok(Ok(Review {
-            first: Vec::new(),
-            rows: self
-                .match_dues(reader, &payers, (statement, &all), &assigned)
-                .await?,
-            last: Vec::new(),
-            accounts: Vec::new(),
-            differences: Vec::new(),
-            covered: coverage::last_day(self.club, statement, today, false),
-            is_held: false,
-        }))
-    }
-
     /// Finds the dues and top-ups among the transfers. Those in the lines that are `compared` may
     /// have been booked before, without a line in the books.
     async fn match_dues<R: ClubReader>(
@@ -257,10 +219,7 @@ impl Matcher<'_> {
             .map(|it| it.booked_on)
             .chain(statement.until)
             .max();
-        if let Some((first, last)) = first
-            .zip(last)
-            .filter(|_| Change::BankBookings.is_in(self.protocol_version))
-        {
+        if let Some((first, last)) = first.zip(last) {
             let mut bookings = reader
                 .bookings(site_id(), first.to_string(), last.to_string())
                 .await?;

@@ -67,7 +67,7 @@ impl Lab {
         extras.free_ids.retain(|id| id.starts_with("new"));
         let importer = Importer {
             is_unpaid: false,
-            adjusts_households: true,
+
             club: &club,
             today,
             plan: (!self.has_no_default_plan).then(|| "full".into()),

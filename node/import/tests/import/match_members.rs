@@ -36,13 +36,12 @@ fn plan_import(list: &str, present: &[MembershipView]) -> Vec<(Outcome, Option<P
     )
     .unwrap();
     Importer {
-        adjusts_households: true,
         is_unpaid: false,
         club: &club,
         today,
         plan: None,
         billed_from: None,
-        import_ms: 0,
+        import_ms: 1,
     }
     .plan(&list.rows, present, Extras::default())
     .into_iter()

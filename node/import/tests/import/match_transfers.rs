@@ -9,7 +9,7 @@ use std::task::{Context, Poll, Waker};
 
 use dctrl_import::{
     bank::{Statement, Transfer},
-    matching::transfers::{Assignment, Matcher, Review, Step},
+    matching::transfers::{Assignment, Books, Matcher, Review, Step},
 };
 use dctrl_proto::{calendar::Day, v1::*};
 use dctrl_ui::club_reader::ClubReader;
@@ -23,7 +23,6 @@ struct Lab {
     members: Vec<MembershipView>,
     debits: Vec<DirectDebit>,
     booked: Vec<BankBooking>,
-    version: u32,
 }
 
 impl ClubReader for Lab {
@@ -48,7 +47,6 @@ impl ClubReader for Lab {
     }
 
     async fn read_bank(&self, request: GetBankRequest) -> Result<BankReply, ()> {
-        assert!(self.version >= 2);
         let bookings = self
             .booked
             .iter()
@@ -60,7 +58,7 @@ impl ClubReader for Lab {
     }
 
     async fn read_books(&self, _: GetBooksRequest) -> Result<BooksReply, ()> {
-        Err(())
+        Ok(BooksReply::default())
     }
 
     async fn read_membership(&self, id: MemberId) -> Result<MembershipReply, ()> {
@@ -124,7 +122,6 @@ fn lab() -> Lab {
         ],
         debits: Vec::new(),
         booked: Vec::new(),
-        version: 2,
     }
 }
 
@@ -170,20 +167,25 @@ impl Lab {
             members: self.members.clone(),
             has_accounts: true,
             debits: self.debits.clone(),
-            protocol_version: self.version,
             now_ms: self
                 .club
                 .clocks()
                 .at_ms(Day::parse("2027-03-20").unwrap(), 12),
         };
-        let review = std::pin::pin!(matcher.review(self, statement, &assigned));
+        let review = std::pin::pin!(async {
+            let books = Books::for_statement(self, &self.club.site_id, statement).await?;
+            matcher
+                .import(self, &books, (statement, ""), &assigned)
+                .await
+        });
         match review.poll(&mut Context::from_waker(Waker::noop())) {
             Poll::Ready(review) => review.unwrap().map_err(|it| it.1),
             Poll::Pending => unreachable!(),
         }
     }
 
-    /// Books the transfers, and says what became of each, in the order of the file.
+    /// Books the transfers, and says what became of each, in the order of the file. It keeps no
+    /// lines, like the imports that a club made before it had books.
     fn import(&mut self, transfers: &[Transfer], assigned: &str) -> Vec<String> {
         let mut rows = self
             .try_review(&statement(transfers), assigned)
@@ -191,17 +193,12 @@ impl Lab {
             .rows;
         rows.sort_by_key(|row| row.outcome.line);
         for step in rows.iter().filter_map(|row| row.step.clone()) {
-            let booking = match step {
-                Step::Book(it) => it.booking.unwrap(),
-                Step::Record(it) => BankBooking {
-                    id: it.id,
-                    parts: vec![BankPart {
-                        member_id: it.member_id,
-                        ..Default::default()
-                    }],
-                    ..Default::default()
-                },
-                other => panic!("protocol version 2 has no {other:?}"),
+            let Step::Assign(BooksAssign {
+                booking: Some(booking),
+                ..
+            }) = step
+            else {
+                panic!("{step:?} books no dues");
             };
             assert!(
                 self.booked.iter().all(|it| it.id != booking.id),
@@ -274,7 +271,7 @@ fn a_reference_is_believed_and_a_name_only_with_the_amount() {
 }
 
 #[test]
-fn money_that_goes_out_to_a_member_waits_for_a_decision_and_other_money_is_named() {
+fn money_that_goes_out_waits_for_a_decision() {
     let transfers = [
         transfer(1, 2000, "", "RF7400000001"),
         transfer(2, -2000, "", "RF7400000001"),
@@ -287,12 +284,12 @@ fn money_that_goes_out_to_a_member_waits_for_a_decision_and_other_money_is_named
             "Pay",
             "Unclear…went out",
             "Unclear…went out",
-            "Nothing…went out",
+            "Unclear…not about dues",
         ],
     );
     says(
         lab().import(&transfers, "2=a 3="),
-        &["Pay", "Pay: Undoes…20.00", "Nothing", "Nothing"],
+        &["Pay", "Pay: Undoes…20.00", "Nothing", "Unclear"],
     );
 }
 
@@ -358,18 +355,13 @@ fn a_transfer_is_split_by_invoices_or_as_told_and_no_assignment_is_dropped() {
         lab().import(&odd, "1=b:20 1=b:balance"),
         &["Pay…b.0001…30.00…Tops up"],
     );
-    says(lab().import(&odd, "1=b:20"), &["Pay: b.0001…other €30.00"]);
+    says(
+        lab().import(&odd, "1=b:20"),
+        &["Pay…€20.00…Open question (€30.00)"],
+    );
     says(
         lab().import(&odd, "1=b:40 1=c:20"),
         &["Cannot…more than the transfer"],
-    );
-    says(
-        Lab {
-            version: 1,
-            ..lab()
-        }
-        .import(&both, "1=b 1=c"),
-        &["Cannot…protocol version 2"],
     );
     for wrong in [
         "1=b 1=",

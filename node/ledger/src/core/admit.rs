@@ -14,7 +14,7 @@ use crate::core::meter::{Exceeded, Limits};
 use crate::core::refuse::unavailable;
 use crate::core::registry::{self, ActionKind};
 use crate::core::scope::Scope;
-use crate::core::{budget, keys, receipts, tables};
+use crate::core::{budget, keys, needs_upgrade, receipts, tables};
 use crate::{OneByOne, Signatures, StateRead};
 
 /// An action gets a full dry run if its guard does more work than this, or if its payload is long.
@@ -106,6 +106,15 @@ fn admit_opened(
     if admitted.already.is_some() {
         return Ok(admitted);
     }
+    let (name, version) = (&envelope.body.name, scope.protocol_version());
+    // A node or a machine has to go on working, so its later fields are dropped.
+    let is_program = matches!(caller.principal, Principal::Node(_) | Principal::Machine(_));
+    let payload: &[u8] = if is_program {
+        &[]
+    } else {
+        &envelope.body.payload
+    };
+    needs_upgrade::check(name, payload, version)?;
     let request = keys::request(&envelope.key, &envelope.body.request_id);
     let unused = scope.get(&request).is_none();
     fresh(unused, envelope, now_ms.max(scope.time_ms()))?;
@@ -153,6 +162,8 @@ impl Unsigned {
 pub(crate) fn run_unsigned(scope: &mut Scope<'_>, key: &[u8], body: &[u8]) -> Result<(), Refusal> {
     for envelope in open(scope, &[Rc::new(Unsigned::action(key, body))], &Unsigned) {
         let envelope = envelope?;
+        let (name, payload) = (&envelope.body.name, &envelope.body.payload);
+        needs_upgrade::check(name, payload, scope.protocol_version())?;
         let caller = Caller::identify(scope, &envelope)?;
         let kind = registry::find(&envelope.body.name, scope.protocol_version())?;
         scope.within(budget::ACTION, |scope| {

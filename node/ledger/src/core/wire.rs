@@ -10,6 +10,7 @@
 mod reader;
 mod schema;
 
+use dctrl_proto::protocol_version::NEWEST;
 use prost::Message;
 
 use reader::{DEPTH_MAX, Reader, WireType};
@@ -31,6 +32,14 @@ pub fn decode<M: Message + Default>(
 ) -> Result<M, Malformed> {
     let stripped = known_fields(name, bytes, protocol_version)?;
     M::decode(stripped.as_deref().unwrap_or(bytes)).map_err(|_| Malformed)
+}
+
+/// Whether `protocol_version` would drop a field that the newest version reads.
+pub(crate) fn has_later_fields(name: &str, bytes: &[u8], protocol_version: u32) -> bool {
+    let Ok(Some(kept)) = known_fields(name, bytes, protocol_version) else {
+        return false;
+    };
+    known_fields(name, bytes, NEWEST).is_ok_and(|newest| newest != Some(kept))
 }
 
 /// Checks the bytes. If they have fields that the version does not know, returns a copy without.

@@ -121,7 +121,7 @@ pub(crate) fn enqueue(
     kind: MailKind,
     about: &str,
 ) -> u64 {
-    if !scope.has(kind.since()) || !persons::person(scope, member_id).gets(kind) {
+    if !persons::person(scope, member_id).gets(kind) {
         return 0;
     }
     let (id, time_ms) = (

@@ -106,6 +106,7 @@ pub fn is_invitation(state: &dyn StateRead, key: &[u8]) -> bool {
 /// The refusal that the payload would get in clear.
 pub fn check(state: &dyn StateRead, action: &Description, payload: &[u8]) -> Result<(), Refusal> {
     let protocol_version = tables::meta(state).rules;
+    crate::core::needs_upgrade::check(action.name, payload, protocol_version)?;
     registry::find(action.name, protocol_version)?.check(payload, protocol_version)
 }
 

@@ -80,14 +80,15 @@ impl Source for CurrentUser {
             .payouts)
     }
 
-    async fn cover(&self) -> Result<Option<Cover>, Refusal> {
+    async fn cover(&self) -> Result<Cover, Refusal> {
         let request = GetBalancesRequest {
             prefix: "asset:bitcoin".to_owned(),
         };
         Ok(self
             .call(request, |api, it| api.get_balances(it))
             .await?
-            .cover)
+            .cover
+            .unwrap_or_default())
     }
 
     async fn contracts(&self) -> Result<Vec<Contract>, Refusal> {

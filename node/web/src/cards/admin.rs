@@ -3,7 +3,6 @@
 use axum::response::Response;
 use dctrl_cards::stripe::EVENTS;
 use dctrl_proto::{
-    protocol_version::Change,
     site::Permission,
     v1::{CardAccount, CardRemove, CardSet, Club, MemberId, Refusal},
 };
@@ -77,9 +76,7 @@ async fn obstacle(admin: &Admin, club: &Club) -> Result<Option<Markup>, Refusal>
         .service
         .custodians_elsewhere(club.site_id.clone())
         .await?;
-    Ok(if !Change::Cards.is_in(admin.own_status().await?.rules) {
-        Some(html! { (t!("cards-need-upgrade")) })
-    } else if !elsewhere.is_empty() {
+    Ok(if !elsewhere.is_empty() {
         Some(html! { (t!("cards-connect-at")) " " (custodians::links(&elsewhere, PATH)) })
     } else {
         (!node.is_some_and(|it| club.keepers.contains(&it)))

@@ -13,7 +13,6 @@ use dctrl_import::{
 };
 use dctrl_proto::{
     books::CASH,
-    protocol_version::Change,
     site::Permission,
     v1::{
         BankBook, BankColumns, BankColumnsSet, BankImport, BankReply, BankUndo, BooksList,
@@ -166,19 +165,17 @@ async fn undo(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let import = imports
         .into_iter()
         .find(|it| it.import_ms.to_string() == posted.text("import"));
-    let of = (admin.require_club()?, admin.own_status().await?.rules);
-    let (all, last) = transfers::undo(reader, of, &import.ok_or_else(changed_meanwhile)?).await?;
-    if admin.keeps_books().await? {
-        let closed = admin
-            .books(&admin.site_id, BooksList::Unspecified)
-            .await?
-            .closed_year;
-        let is_closed = |it: &Undone| {
-            matches!(it.step, Step::Remove(_)) && it.booked_on < format!("{:04}", closed + 1)
-        };
-        if all.iter().any(is_closed) {
-            return Err(invalid(t!("bank-statement-is-closed")));
-        }
+    let club = admin.require_club()?;
+    let (all, last) = transfers::undo(reader, club, &import.ok_or_else(changed_meanwhile)?).await?;
+    let closed = admin
+        .books(&admin.site_id, BooksList::Unspecified)
+        .await?
+        .closed_year;
+    let is_closed = |it: &Undone| {
+        matches!(it.step, Step::Remove(_)) && it.booked_on < format!("{:04}", closed + 1)
+    };
+    if all.iter().any(is_closed) {
+        return Err(invalid(t!("bank-statement-is-closed")));
     }
     let mut plan = Plan::default();
     for it in &all {
@@ -244,22 +241,13 @@ async fn matched<'a>(
         )),
         None => invalid(why),
     };
-    let has_lines = Change::WholeBooks.is_in(matcher.protocol_version);
-    let books = match has_lines {
-        true => Books::for_statement(reader, &admin.site_id, &statement).await?,
-        false => Books::usual(),
-    };
+    let books = Books::for_statement(reader, &admin.site_id, &statement).await?;
     let codes = posted.map(decision::posted).transpose().map_err(refusal)?;
     let assigned = Assignment::parse(matcher.club, &books.settings, &codes.unwrap_or_default())
         .map_err(refusal)?;
-    let review = match has_lines {
-        true => {
-            matcher
-                .import(reader, &books, (&statement, account), &assigned)
-                .await?
-        }
-        false => matcher.review(reader, &statement, &assigned).await?,
-    };
+    let review = matcher
+        .import(reader, &books, (&statement, account), &assigned)
+        .await?;
     Ok(Matched {
         review: review.map_err(refusal)?,
         people: admin.people().await?,
@@ -329,7 +317,7 @@ async fn review(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorP
                 @if let (Err(why), true) = (&matched.review.covered, matched.statement.faults.is_empty()) {
                     p class="fault" id="incomplete" { (why) " " (t!("bank-you-can-book-its")) }
                 }
-                @if matched.fields().has_lines() && matched.review.differences.is_empty() && !matched.statement.balances.is_empty() {
+                @if matched.review.differences.is_empty() && !matched.statement.balances.is_empty() {
                     p id="agrees" { (parts::tag(parts::Tone::Good, &t!("bank-balances-agree"))) }
                 }
             }
@@ -396,9 +384,7 @@ async fn book(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
         &options,
         &known.columns,
     );
-    if let Some(action) =
-        remember.filter(|_| Change::BankBookings.is_in(matched.matcher.protocol_version))
-    {
+    if let Some(action) = remember {
         plan.add(&action);
     }
     Ok(finished(&admin, review, plan))

@@ -15,7 +15,6 @@ use std::sync::Arc;
 use axum::response::Response;
 use dctrl_import::matching::transfers::{Matcher, Step};
 use dctrl_proto::{
-    protocol_version::Change,
     site::Permission,
     v1::{
         Attachment, BookLine, BookSettings, BooksList, BooksReply, Club, DirectDebit, Refusal,
@@ -58,9 +57,6 @@ impl<'a> Books<'a> {
         let club = admin.require_club()?;
         if club.currency.is_empty() {
             return Err(not_found(t!("books-need-currency")));
-        }
-        if !admin.keeps_books().await? {
-            return Err(not_found(t!("books-need-upgrade")));
         }
         let mut overview = admin.books(&club.site_id, BooksList::Unspecified).await?;
         Ok(Self {
@@ -176,10 +172,9 @@ impl<'a> Books<'a> {
 }
 
 impl Admin {
-    /// Whether the current club's books hold every line of its statements.
-    pub(super) async fn keeps_books(&self) -> Result<bool, Refusal> {
-        let has_currency = self.club().is_some_and(|club| !club.currency.is_empty());
-        Ok(has_currency && Change::WholeBooks.is_in(self.own_status().await?.rules))
+    /// Whether there is a current club that keeps books, which takes a currency.
+    pub(super) fn keeps_books(&self) -> bool {
+        self.club().is_some_and(|club| !club.currency.is_empty())
     }
 
     /// What transfers are matched with.
@@ -187,14 +182,11 @@ impl Admin {
         let people = self.people().await?;
         Ok(Matcher {
             members: people.all().map(|one| (*one.view).clone()).collect(),
-            ..self.matcher_without_members(debits).await?
+            ..self.matcher_without_members(debits)?
         })
     }
 
-    async fn matcher_without_members(
-        &self,
-        debits: Vec<DirectDebit>,
-    ) -> Result<Matcher<'_>, Refusal> {
+    fn matcher_without_members(&self, debits: Vec<DirectDebit>) -> Result<Matcher<'_>, Refusal> {
         let club = self.require_club()?;
         let mut terms = self.terms.iter();
         Ok(Matcher {
@@ -203,7 +195,6 @@ impl Admin {
             has_accounts: terms
                 .any(|it| it.site_id == club.site_id && it.currency == club.currency),
             debits,
-            protocol_version: self.own_status().await?.rules,
             now_ms: dctrl_host::clock::now_ms(),
         })
     }

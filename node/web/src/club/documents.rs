@@ -223,9 +223,6 @@ async fn row(admin: &Admin, head: &ClubDocument) -> Result<Markup, Refusal> {
 async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     admin.require(Permission::Manage)?;
     let (club, name, title) = (admin.require_club()?, admin.site_name(), t!("legal-add"));
-    if !admin.has_dated_changes().await? {
-        return Err(not_found(t!("change-needs-upgrade")).into());
-    }
     let outlines = [
         (t!("legal-notice"), t!("legal-notice-outline", club = name)),
         (

@@ -96,7 +96,7 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
 
     let buttons = html! { (details) (crate::cards::admin::link(&admin)) @if has_open { (listing.export_button()) } };
     let content = html! {
-        (plans(&admin, club, &people, admin.has_dated_changes().await?))
+        (plans(&admin, club, &people))
         @if !has_open {
             p class="quiet" { (t!("dues-no-invoice-is-open")) }
         } @else {
@@ -164,7 +164,7 @@ fn listing<'a, 'p>(admin: &'a Admin, open: impl Iterator<Item = Open<'p>>) -> Li
     )
 }
 
-fn plans(admin: &Admin, club: &Club, people: &People, is_dated: bool) -> Markup {
+fn plans(admin: &Admin, club: &Club, people: &People) -> Markup {
     let manages = admin.can(Permission::Manage);
     let form = |plan: Option<&DuesPlan>| {
         let id = plan.map_or("", |plan| &plan.id);
@@ -179,14 +179,10 @@ fn plans(admin: &Admin, club: &Club, people: &People, is_dated: bool) -> Markup 
         } else {
             &[]
         };
-        let newer: &[&str] = if is_dated {
-            &["is_", "from_anniversary", "has_no_vote"]
-        } else {
-            &[]
-        };
+        let rest = ["whole_periods", "is_", "from_anniversary", "has_no_vote"];
         forms::inputs(
             "DuesPlan",
-            &[&["name"], price, &["whole_periods"], newer].concat(),
+            &[&["name"], price, &rest].concat(),
             &json!(plan),
             &admin.choices(),
         )
@@ -206,8 +202,8 @@ fn plans(admin: &Admin, club: &Club, people: &People, is_dated: bool) -> Markup 
         let name = &plan.name;
         let buttons = html! {
             @if manages {
-                @if is_dated && (count > 0 || plan.next_price.is_some()) { (parts::link(&t!("action-club-price"), &format!("/desk/dues/price/{}", plan.id))) }
-                (form(Some(plan)).note(t!("common-change-holds-from-next-invoice")).with(&fields(Some(plan), !is_dated || count == 0)).dialog(&t!("common-change"), name, &t!("common-save")))
+                @if count > 0 || plan.next_price.is_some() { (parts::link(&t!("action-club-price"), &format!("/desk/dues/price/{}", plan.id))) }
+                (form(Some(plan)).note(t!("common-change-holds-from-next-invoice")).with(&fields(Some(plan), count == 0)).dialog(&t!("common-change"), name, &t!("common-save")))
                 @if count == 0 {
                     (form(Some(plan)).hidden("remove", "yes").grave(t!("dues-nobody-is-on-this")).quiet().dialog(&t!("common-remove"), &t!("common-remove-name-question", name = name), &t!("common-remove")))
                 }

@@ -12,7 +12,6 @@ use dctrl_import::{
     members,
 };
 use dctrl_proto::{
-    protocol_version::Change,
     site::Permission,
     v1::{MemberId, MembershipSet, MembershipView, Refusal},
 };
@@ -124,7 +123,6 @@ async fn rows(admin: &Admin, bytes: &[u8], params: &QueryParams) -> Result<Revie
             extras.free_ids.insert(id);
         }
     }
-    let can_undo = Change::ImportUndo.is_in(admin.own_status().await?.rules);
     let chosen = |name| Some(params.text(name).to_owned()).filter(|it| !it.is_empty());
     let importer = Importer {
         club,
@@ -132,8 +130,7 @@ async fn rows(admin: &Admin, bytes: &[u8], params: &QueryParams) -> Result<Revie
         plan: chosen("plan"),
         billed_from: chosen("billed_from"),
         is_unpaid: params.text(PAID) == "no",
-        adjusts_households: admin.has_dated_changes().await?,
-        import_ms: if can_undo { now_ms() } else { 0 },
+        import_ms: now_ms(),
     };
     let planned = importer.plan(&list.rows, &present, extras);
     let mut review = Review {

@@ -355,7 +355,7 @@ async fn add(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     };
     if let Some(terms) = set.terms.as_mut().filter(|it| !it.payer_id.is_empty()) {
         terms.plan_id.clear();
-        set.adjusts_household = admin.has_dated_changes().await?;
+        set.adjusts_household = true;
     }
     Ok(Plan::of(&set)
         .saying(t!("common-added-name", name = name))

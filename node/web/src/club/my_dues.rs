@@ -86,7 +86,7 @@ async fn page(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorP
             (membership::invoices(&reply, object))
             @if membership.standing() == Standing::Applied {
                 (form::button("membership.end", &json!({"member_id": user.member.id}), &t!("my-dues-withdraw-application")))
-            } @else if membership.standing().runs() && !membership.own_notice && user.has_dated_changes().await? {
+            } @else if membership.standing().runs() && !membership.own_notice {
                 div class="acts" { a class="act third" href=(leaving::PATH) { (t!("membership-give-notice")) } }
             } @else if !membership.standing().has_ended() && !membership.own_notice {
                 (confirm::button_with_warning(

@@ -224,7 +224,6 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let add = editor(&admin, form(""), &MemberField::default())
         .main()
         .dialog(&title, &title, &t!("common-save"));
-    let add = html! { @if admin.has_dated_changes().await? { (add) } @else { (t!("change-needs-upgrade")) } };
     let content =
         html! { p { (t!("own-fields-note")) } (parts::table_or(&table, &t!("own-fields-none"))) };
     Ok(admin.show(&t!("own-fields"), &add, &content))

@@ -5,7 +5,6 @@ use axum::{extract::Path, response::Response};
 use dctrl_documents::{Issuer, annual::AnnualReport, books::Year, debit, invoice};
 use dctrl_proto::{
     books::LOGO_BYTES_MAX,
-    protocol_version::Change,
     site::Permission,
     v1::{
         AccountList, BankReply, BooksList, BooksReply, ClubReply, DuesInvoice, DuesState,
@@ -183,7 +182,7 @@ async fn of_year(admin: Admin) -> Result<Response, ErrorPage> {
             annual_report(&admin, year).await?,
         ));
     }
-    let books = Year::read(reader, (club, admin.own_status().await?.rules), year).await?;
+    let books = Year::read(reader, club, year).await?;
     let names = &admin.people().await?.names;
     let name = |ending: &str| format!("books-{year}{ending}");
     let csv = |separator| {
@@ -220,7 +219,7 @@ async fn of_year(admin: Admin) -> Result<Response, ErrorPage> {
 
 async fn annual_report(admin: &Admin, year: i16) -> Result<Vec<u8>, Refusal> {
     let (club, reader): (_, &CurrentUser) = (admin.require_club()?, admin);
-    let report = AnnualReport::read(reader, (club, admin.own_status().await?.rules), year).await?;
+    let report = AnnualReport::read(reader, club, year).await?;
     let products = admin.site().products(report.product_ids()).await?;
     let products = products.into_iter().map(|(id, it)| (id, it.name)).collect();
     let pdf = report.pdf(
@@ -233,9 +232,7 @@ async fn annual_report(admin: &Admin, year: i16) -> Result<Vec<u8>, Refusal> {
 
 /// The button that opens the club's details, for those who may change them.
 pub(super) async fn details_form(admin: &Admin) -> Result<Markup, Refusal> {
-    if !admin.can(Permission::Cash)
-        || !Change::InvoiceNumbers.is_in(admin.own_status().await?.rules)
-    {
+    if !admin.can(Permission::Cash) {
         return Ok(html! {});
     }
     let (club, details) = (admin.require_club()?, admin.invoicing().await?);
@@ -279,9 +276,5 @@ async fn save_details(admin: Admin, mut posted: PostedForm) -> Result<Plan, Refu
         Some(file) => Some(dctrl_hosting::small_picture(file.bytes, LOGO_BYTES_MAX).await?),
         None => (!posted.text(NO_LOGO).is_empty()).then(Vec::new),
     };
-    let is_upgraded = Change::InvoicesAsIssued.is_in(admin.own_status().await?.rules);
-    if dctrl_documents::needs_version_3(&action) && !is_upgraded {
-        return Err(invalid(t!("papers-need-upgrade")));
-    }
     Ok(Plan::of(&action))
 }

@@ -5,7 +5,6 @@ use dctrl_auth::fresh_request_id;
 use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     action::{self, Description, Payload},
-    protocol_version::Change,
     v1::{Club, DuesInvoice, MemberId, Refusal},
 };
 use dctrl_ui::{
@@ -40,11 +39,6 @@ impl Draft {
 }
 
 impl CurrentUser {
-    /// Whether the protocol version has dated changes and what came with them.
-    pub(crate) async fn has_dated_changes(&self) -> Result<bool, Refusal> {
-        Ok(Change::DatedChanges.is_in(self.own_status().await?.rules))
-    }
-
     pub(super) async fn effect(
         &self,
         draft: &Draft,

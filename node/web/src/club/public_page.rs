@@ -185,7 +185,7 @@ async fn save(admin: Admin, mut posted: PostedForm) -> Result<Plan, Refusal> {
     });
     if let Some(file) = posted.file.take() {
         let invoicing = admin.invoicing().await?;
-        if invoicing.logo_version == 0 && admin.has_dated_changes().await? {
+        if invoicing.logo_version == 0 {
             let logo = dctrl_hosting::small_picture(
                 file.bytes.clone(),
                 dctrl_proto::books::LOGO_BYTES_MAX,

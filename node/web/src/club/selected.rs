@@ -39,7 +39,7 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
             Form::new::<InvitationMake>(LIST, json!({})).to(target("invite")),
         ),
         "plan" => {
-            let from = html! { @if admin.has_dated_changes().await? { (form::day(&t!("change-from-if-other"), "from_on", "")) } };
+            let from = form::day(&t!("change-from-if-other"), "from_on", "");
             let plans = forms::select("plan", &admin.choices().plans, "", false, true);
             (
                 t!("common-change-plan"),

@@ -2,7 +2,6 @@
 
 use axum::response::Response;
 use dctrl_proto::{
-    action::Payload,
     site::{Permission, permits},
     v1::{
         Refusal, SearchHit, SiteId, StorageBox, StorageBoxGive, StorageBoxRemove, StorageBoxSet,
@@ -78,10 +77,6 @@ impl Status {
 async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     admin.require(Permission::Read)?;
     let title = t!("storage-boxes");
-    if !StorageBoxSet::ACTION.is_in(admin.own_status().await?.rules) {
-        let notice = parts::empty(&t!("storage-boxes-need-upgrade"), &html! {});
-        return Ok(admin.show(&title, &html! {}, &notice));
-    }
     let boxes = load(&admin, &[&admin.site_id]).await?;
     let people = admin.people().await?;
     let filtered = |filter: &str| {

@@ -2,7 +2,6 @@
 
 use axum::response::Response;
 use dctrl_proto::{
-    protocol_version::Change,
     site::Permission,
     v1::{ChatService, ChatSet, Refusal, Webhook, WebhookStep, WebhookSwitch},
 };
@@ -123,8 +122,7 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         .custodians_elsewhere(site_id.clone())
         .await?;
     let add = html! {
-        @if !Change::Connections.is_in(admin.own_status().await?.rules) { p class="notice" { (t!("sso-needs-upgrade")) } }
-        @else if let Err(why) = chats(&admin) { p class="notice" { (why.message) " " (custodians::links(&elsewhere, PATH)) } }
+        @if let Err(why) = chats(&admin) { p class="notice" { (why.message) " " (custodians::links(&elsewhere, PATH)) } }
         @else { @for (service, name) in SERVICES { (add_form(&admin, service, name)) } }
     };
     let content = html! {

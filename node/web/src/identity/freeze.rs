@@ -2,10 +2,7 @@
 
 use axum::response::Response;
 use dctrl_host::clock::now_ms;
-use dctrl_proto::{
-    action::Payload,
-    v1::{MemberFreeze, MemberUnfreeze, Refusal, SpendingFreeze},
-};
+use dctrl_proto::v1::{MemberFreeze, MemberUnfreeze, Refusal, SpendingFreeze};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -53,10 +50,6 @@ async fn unfreeze(user: CurrentUser, _: PostedForm) -> Result<Plan, Refusal> {
     })
 }
 
-pub(super) async fn is_available(user: &CurrentUser) -> Result<bool, Refusal> {
-    Ok(MemberFreeze::ACTION.is_in(user.own_status().await?.rules))
-}
-
 fn freeze_button(label: &str) -> Markup {
     Form::new::<MemberFreeze>("/me", json!({})).inline(label)
 }
@@ -66,12 +59,10 @@ async fn offer(user: &CurrentUser) -> Result<Markup, Refusal> {
         return notice(user).await;
     }
     Ok(html! {
-        @if is_available(user).await? {
-            section id="freeze" {
-                h2 { (t!("options-lost-your-phone")) }
-                p { (t!("freeze-offer")) }
-                (freeze_button(&t!("action-member-freeze")))
-            }
+        section id="freeze" {
+            h2 { (t!("options-lost-your-phone")) }
+            p { (t!("freeze-offer")) }
+            (freeze_button(&t!("action-member-freeze")))
         }
     })
 }

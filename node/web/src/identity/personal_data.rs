@@ -40,7 +40,7 @@ async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
     );
     let main = html! {
         h1 data-still { (title) }
-        (sections(&user, &reply, user.has_dated_changes().await?))
+        (sections(&user, &reply))
         div class="acts" { (data_copy::link(&user, &user.member.id)) }
     };
     Ok(user.page(&title, &main))
@@ -118,7 +118,7 @@ pub(crate) fn facts(reply: &MembershipReply) -> Markup {
     parts::facts(&Vec::from_iter(facts.chain(own)))
 }
 
-fn sections(user: &CurrentUser, reply: &MembershipReply, can_ask: bool) -> Markup {
+fn sections(user: &CurrentUser, reply: &MembershipReply) -> Markup {
     let view = reply.view.clone().unwrap_or_default();
     let person = view.person.clone().unwrap_or_default();
     let custodians: Vec<&str> = reply.keepers.iter().map(|one| one.node.as_str()).collect();
@@ -159,7 +159,7 @@ fn sections(user: &CurrentUser, reply: &MembershipReply, can_ask: bool) -> Marku
             }
         }
         @if !is_member && user.everyday_key.is_none() { div class="acts" { (erase.titled()) } }
-        @else if let Some(one) = view.membership.as_ref().filter(|_| can_ask && !user.is_from_staff()) { (leaving::erasure(one, PATH)) }
+        @else if let Some(one) = view.membership.as_ref().filter(|_| !user.is_from_staff()) { (leaving::erasure(one, PATH)) }
     }
 }
 

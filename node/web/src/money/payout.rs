@@ -1,7 +1,6 @@
 //! The admin page of one payout: review it, approve it, and hand in signatures.
 
 use axum::{extract::Path, response::Response};
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     FederationPart, GetPayoutRequest, Payout, PayoutApprove, PayoutBump, PayoutCancel, PayoutLift,
     PayoutReject, PayoutReply, PayoutState, Refusal, dctrl_server::Dctrl,
@@ -91,10 +90,9 @@ async fn may_change(admin: &Admin, payout: &Payout, people: &People) -> Result<b
     if payout.creator == admin.member.id || !admin.is("operator") {
         return Ok(payout.creator == admin.member.id);
     }
-    let is_of_peer = Change::ResponsibleOperators.is_in(admin.own_status().await?.rules)
-        && people
-            .get(&payout.creator)
-            .is_some_and(|it| it.roles.iter().any(|role| role == "operator"));
+    let is_of_peer = people
+        .get(&payout.creator)
+        .is_some_and(|it| it.roles.iter().any(|role| role == "operator"));
     let paused = admin.records(&["rules"]).await?.rules.paused;
     Ok(!is_of_peer || paused.iter().any(|it| it.part() == FederationPart::Payouts))
 }

@@ -8,7 +8,7 @@ use maud::{Markup, html};
 
 use crate::{
     club::fobs,
-    common::{current_user::CurrentUser, error::ErrorPage, query::QueryParams, response::redirect},
+    common::{current_user::CurrentUser, error::ErrorPage, query::QueryParams},
     community,
     federation::visits,
     identity::{keys, recovery},
@@ -48,10 +48,6 @@ async fn sections(page: MyPage, user: &CurrentUser) -> Result<Markup, Refusal> {
 
 async fn home(user: CurrentUser, params: QueryParams) -> Result<Response, ErrorPage> {
     user.app.pairings.forget(&user.key);
-    // Released versions take a new device's code here.
-    if !params.text("code").is_empty() {
-        return Ok(redirect(&format!("{ACCOUNT}?{}", params.with(&[]))));
-    }
     let (guest, zone) = (visits::of_guest(&user).await?, user.zone().await?);
     let main = html! {
         h1 { @if user.name() == user.member.id.as_str() { (t!("my-pages-hello")) } @else { (t!("my-pages-hello-2", name = user.name())) } }

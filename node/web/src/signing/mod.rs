@@ -10,7 +10,7 @@ mod pages;
 use std::{future::Future, sync::Arc};
 
 use axum::{
-    Json, Router,
+    Json,
     extract::{FromRequestParts, Path},
     http::Uri,
     response::{IntoResponse, Response},
@@ -41,22 +41,6 @@ pub(crate) use batch::{Batch, Notice, notice, say};
 
 /// Where a form that names its own action is sent.
 pub(crate) const PATH: &str = "/me/sign";
-/// Released versions send such forms to the admin page that they are on. New pages need no entry.
-const ADMIN_PATHS: [&str; 13] = [
-    "/desk",
-    "/desk/addons",
-    "/desk/doors",
-    "/desk/invite",
-    "/desk/members",
-    "/desk/members/{member}",
-    "/desk/partners",
-    "/desk/people",
-    "/desk/prices",
-    "/desk/programs",
-    "/desk/stock",
-    "/desk/stock/{machine}",
-    "/desk/webhooks",
-];
 /// In the path of the page to show next, this stands for the id of what the action has made.
 pub(crate) const SUBJECT: &str = "{subject}";
 /// For how long the forms of a page can be sent.
@@ -69,7 +53,6 @@ const SIGNATURES_BYTES_MAX: usize = 4 << 20;
 register! {
     member(PATH, post(submit)).under("/me");
     member("/me/sign/{batch}", get(pages::progress).post(finish).body_limit(SIGNATURES_BYTES_MAX));
-    member_router(ADMIN_PATHS.iter().fold(Router::new(), |all, it| all.route(it, post(submit).0)));
 }
 
 /// The actions that a form asks for, in order.

@@ -2,7 +2,6 @@
 
 use axum::{extract::Path, response::Response};
 use dctrl_proto::{
-    protocol_version::Change,
     site::Permission,
     sso::{SCOPES, secret_digest},
     v1::{Refusal, SsoApp, SsoAppSet, SsoSettings, Training},
@@ -42,16 +41,12 @@ async fn provider(admin: &Admin) -> Result<Result<&Provider, Markup>, Refusal> {
     admin.require(Permission::Manage)?;
     let (site, site_id) = (admin.site(), &admin.require_club()?.site_id);
     let elsewhere = site.service.custodians_elsewhere(site_id.clone()).await?;
-    Ok(
-        if !Change::Connections.is_in(admin.own_status().await?.rules) {
-            Err(html! { (t!("sso-needs-upgrade")) })
-        } else if !elsewhere.is_empty() {
-            Err(html! { (t!("sso-set-up-at")) " " (custodians::links(&elsewhere, PATH)) })
-        } else {
-            let provider = site.sso.as_deref().filter(|it| it.can_serve(site_id));
-            provider.ok_or_else(|| html! { (t!("sso-needs-address")) })
-        },
-    )
+    Ok(if !elsewhere.is_empty() {
+        Err(html! { (t!("sso-set-up-at")) " " (custodians::links(&elsewhere, PATH)) })
+    } else {
+        let provider = site.sso.as_deref().filter(|it| it.can_serve(site_id));
+        provider.ok_or_else(|| html! { (t!("sso-needs-address")) })
+    })
 }
 
 async fn apps(admin: &Admin) -> Result<Vec<SsoApp>, Refusal> {

@@ -2,7 +2,6 @@
 
 use axum::response::Response;
 use dctrl_proto::{
-    action::Payload,
     site::Permission,
     v1::{
         Refusal, Tool, ToolSet, ToolTestResult, Training, TrainingSet, WorkshopBan, WorkshopSet,
@@ -45,13 +44,10 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     let (title, manages) = (t!("workshop"), admin.can(Permission::Machines));
     admin.require_club()?;
     if !is_on(&admin) {
-        let content = match WorkshopSet::ACTION.is_in(admin.own_status().await?.rules) {
-            true => parts::empty(
-                &t!("workshop-is-off"),
-                &html! { @if manages { (switch(&admin, true).main().inline(&t!("workshop-switch-workshop-on"))) } },
-            ),
-            false => parts::empty(&t!("workshop-needs-upgrade"), &html! {}),
-        };
+        let content = parts::empty(
+            &t!("workshop-is-off"),
+            &html! { @if manages { (switch(&admin, true).main().inline(&t!("workshop-switch-workshop-on"))) } },
+        );
         return Ok(admin.show(&title, &html! {}, &content));
     }
     let tools = super::tools(&admin, |id| *id == admin.site_id).await?;

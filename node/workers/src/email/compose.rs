@@ -7,7 +7,6 @@ use dctrl_ledger::StateRead;
 use dctrl_ledger::personal::Viewer;
 use dctrl_ledger::query::{self, EmailContext};
 use dctrl_proto::email_template::message_id;
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::text::Encrypted;
 use dctrl_proto::v1::{
     Club, GetReportRequest, MailKind, MailTemplate, MemberField, MemberId, MemberMail,
@@ -45,8 +44,8 @@ pub(super) struct Draft {
     values: Values,
     /// Those of the club's own fields, by label.
     own_values: Vec<(String, String)>,
-    /// The page that it leads to, for who can sign in.
-    path: Option<String>,
+    /// The page that it leads to.
+    path: String,
     attachments: Vec<(String, Vec<u8>)>,
 }
 
@@ -130,15 +129,13 @@ fn written(
         matter.template = Some(templates::fee());
     }
     values.extend([("club", matter.name), ("what", what)]);
-    // From protocol version 2 on, the address itself is enough to sign in.
-    let can_sign_in = matter.view.has_key || Change::EverydayKeys.is_in(query::meta(state).rules);
     Some(Draft {
         own_values: matter.club.shown_fields().map(own_value).collect(),
         language: Language::current(),
         template: matter
             .template
             .unwrap_or_else(|| templates::standard(mail.kind())),
-        path: can_sign_in.then_some(path),
+        path,
         mail,
         details,
         values,
@@ -306,10 +303,8 @@ impl Draft {
         } else {
             &details.name
         };
-        self.values.extend([
-            ("name", name.to_owned()),
-            ("link", self.path.as_deref().map(link).unwrap_or_default()),
-        ]);
+        self.values
+            .extend([("name", name.to_owned()), ("link", link(&self.path))]);
         let own = self
             .own_values
             .iter()

@@ -9,7 +9,7 @@ use crate::club::start_club;
 fn balance(federation: &Federation, member: &str) -> serde_json::Value {
     federation
         .operator()
-        .json(&format!("accounts statement alpha {member}"))["accounts"][0]["balance"]
+        .json(&format!("balances statement alpha {member}"))["accounts"][0]["balance"]
         .take()
 }
 
@@ -42,8 +42,8 @@ fn cash_is_paid_in_corrected_and_spent_at_a_machine() {
     let machine = federation.start_machine();
     let mut phone = alice.browser();
     snapshot!("me_with_balance", phone.open("/me"));
-    alice.cli("accounts buy alice --machine m1 --slot A2");
-    operator.wait_for("accounts list alpha", "€16.00");
+    alice.cli("balances buy alice --machine m1 --slot A2");
+    operator.wait_for("balances list alpha", "€16.00");
     dctrl_in_process::wait_until("the pulse", || {
         (machine.pulses() == 1)
             .then_some(())
@@ -54,7 +54,7 @@ fn cash_is_paid_in_corrected_and_spent_at_a_machine() {
     snapshot!("admin_balances", admin.open("/desk/balances"));
     snapshot!(
         "cli_accounts",
-        operator.transcript(&["accounts list alpha", "accounts statement alpha alice"])
+        operator.transcript(&["balances list alpha", "balances statement alpha alice"])
     );
     assert_eq!(phone.open("/desk/balances/carla").response().status, 403);
     federation.assert_consistent();
@@ -64,7 +64,7 @@ fn cash_is_paid_in_corrected_and_spent_at_a_machine() {
 fn opening_balances_are_imported_once_and_a_transfer_tops_up() {
     let federation = start_club();
     let operator = federation.operator();
-    operator.cli("accounts set alpha --currency EUR");
+    operator.cli("balances set alpha --currency EUR");
     federation.write(
         "list.csv",
         "member_id;name;plan;balance\ndora;Dora Dahl;Full;-3,20\nemil;Emil Roth;Full;12,50 €\nfritz;Fritz Fink;Full; - € \n",
@@ -107,9 +107,9 @@ fn top_up_reference(federation: &Federation) -> String {
 fn a_member_pays_at_the_fridge_by_phone_and_is_told_of_a_low_balance() {
     let federation = start_club();
     let (operator, alice) = (federation.operator(), federation.user("alice"));
-    operator.cli("accounts set alpha --currency EUR --low-balance 3");
-    operator.cli("accounts deposit alpha alice 7");
-    operator.cli("members enrol alpha alice --plan full --mail alice@example.org");
+    operator.cli("balances set alpha --currency EUR --low-balance 3");
+    operator.cli("balances deposit alpha alice 7");
+    operator.cli("members enrol alpha alice --plan full --email alice@example.org");
     let _fridge = federation.start_machine_with(&[("DCTRL_AGENT__ACTUATOR__KIND", "none")]);
     let mut phone = alice.browser();
     let mut admin = operator.browser();
@@ -139,7 +139,7 @@ fn the_link_to_a_statement_works_while_another_site_is_chosen() {
     let federation = start_club();
     let operator = federation.operator();
     operator.cli("sites set south --name South");
-    operator.cli("accounts set alpha --currency EUR");
+    operator.cli("balances set alpha --currency EUR");
     operator
         .browser()
         .open("/desk?site=south")

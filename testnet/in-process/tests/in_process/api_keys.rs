@@ -79,14 +79,14 @@ fn no_path_shows_a_key_another_sites_member_or_a_field_that_it_does_not_name() {
     for line in [
         &format!("members enrol alpha dora --plan full --name Dorothea --iban {IBAN}"),
         "sites set other --name Other",
-        "club set other --currency EUR --keepers alpha",
+        "club set other --currency EUR --custodians alpha",
         "club plan other full --price 5",
-        "members enrol other stranger --plan full --mail stranger@example.org",
+        "members enrol other stranger --plan full --email stranger@example.org",
     ] {
         operator.cli(line);
     }
     operator.cli("key new ./keys/limited.key");
-    operator.cli("key add ./keys/limited.key --desk --valid 1");
+    operator.cli("key add ./keys/limited.key --admin --valid 1");
     let line = "api-keys create alpha all --topic tab --out ./all.json";
     assert_eq!(federation.user("limited").refusal(line), "key.limited");
     let token = create(&federation, 0, "all", "--topic *,*. --field mail");

@@ -86,7 +86,7 @@ fn somebody_joins_a_household_and_later_leaves_with_a_wish_for_erasure() {
 
     federation
         .operator()
-        .cli("members enrol alpha alice --plan full --name 'Alice Weiß' --mail alice@example.org");
+        .cli("members enrol alpha alice --plan full --name 'Alice Weiß' --email alice@example.org");
     admin
         .open(CARLA)
         .follow("Add somebody to the household")
@@ -112,7 +112,7 @@ fn somebody_joins_a_household_and_later_leaves_with_a_wish_for_erasure() {
 fn a_duplicate_is_warned_of_and_merged_with_its_money_and_its_notes() {
     let (federation, mut admin) = with_board_address();
     let operator = federation.operator();
-    operator.cli("accounts set alpha --currency EUR");
+    operator.cli("balances set alpha --currency EUR");
     let twin = [("Full name", "WEISS, Carla"), ("Add them even if", "yes")];
     admin
         .open("/desk/members")
@@ -297,7 +297,7 @@ fn a_clubs_fields_and_documents_go_through_application_list_export_and_email() {
         .cli("members import alpha ./list.csv")
         .assert_prints(r#"Shirt: "S" → "M""#);
     federation.write("news.txt", "Subject: Shirts\n\nYours is {{Shirt}}.\n");
-    operator.cli("mail news alpha ./news.txt");
+    operator.cli("email news alpha ./news.txt");
     assert!(
         mailbox
             .take("nina@example.org", "Shirts")

@@ -17,8 +17,8 @@ fn start(stripe: &StandIn, options: Options) -> Federation {
         ..options
     }));
     let operator = federation.operator();
-    operator.cli("accounts set alpha --currency EUR");
-    operator.cli("members enrol alpha alice --plan full --mail alice@example.org");
+    operator.cli("balances set alpha --currency EUR");
+    operator.cli("members enrol alpha alice --plan full --email alice@example.org");
     // Stripe's own words, which pages show as they are.
     federation.write(
         "words",
@@ -224,7 +224,7 @@ fn a_treasurer_learns_that_top_ups_need_balances_and_that_the_books_follow_strip
 #[test]
 fn an_invoice_says_that_it_can_be_paid_by_card() {
     let (federation, _stripe) = with_cards(without_bitcoin());
-    let line = "members enrol alpha emil --plan full --name Emil --mail emil@example.org";
+    let line = "members enrol alpha emil --plan full --name Emil --email emil@example.org";
     federation.operator().cli(line);
     let invoice = federation.mailbox().take("emil@example.org", "your dues");
     assert!(invoice.text.contains("You can pay by card"), "{invoice}");

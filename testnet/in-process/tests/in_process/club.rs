@@ -1,8 +1,8 @@
 //! A club: memberships, dues, personal data, email and reports.
 
 use dctrl_host::clock::now_ms;
-use dctrl_in_process::{Federation, Options, snapshot};
-use dctrl_proto::{calendar::Zone, protocol_version::NEWEST};
+use dctrl_in_process::{Federation, snapshot};
+use dctrl_proto::calendar::Zone;
 
 /// A time zone in which today is not the last day of a month. On that day a new member would get
 /// next month's invoice too, and the snapshots would differ.
@@ -24,7 +24,7 @@ pub(crate) fn found_club(federation: Federation) -> Federation {
     federation.add_site();
     let operator = federation.operator();
     operator.cli(&format!(
-        "club set alpha --zone {} --currency EUR --keepers alpha --quiet 0-0 --notice-days 1 \
+        "club set alpha --zone {} --currency EUR --custodians alpha --quiet 0-0 --notice-days 1 \
          --bank-account DE89370400440532013000",
         time_zone()
     ));
@@ -33,7 +33,7 @@ pub(crate) fn found_club(federation: Federation) -> Federation {
         .rest()
         .wait_for("clubs/alpha", |club| club["keepers"][0].is_object());
     operator
-        .cli("members enrol alpha carla --plan full --name 'Carla Weiß' --mail carla@example.org");
+        .cli("members enrol alpha carla --plan full --name 'Carla Weiß' --email carla@example.org");
     federation
 }
 
@@ -79,7 +79,7 @@ fn a_member_gets_an_invoice_by_email_and_opts_out_of_news() {
         "news.txt",
         "Subject: Open day\n\nHello {name}, come along.\n",
     );
-    federation.operator().cli("mail news alpha ./news.txt");
+    federation.operator().cli("email news alpha ./news.txt");
     let mailbox = federation.mailbox();
     snapshot!(
         "email_invoice",
@@ -98,12 +98,9 @@ fn a_member_gets_an_invoice_by_email_and_opts_out_of_news() {
 }
 
 #[test]
-fn a_list_is_imported_in_batches_or_singly_where_the_protocol_version_has_none() {
-    for (protocol_version, action) in [(NEWEST, "membership.set_many"), (2, "membership.set")] {
-        let federation = found_club(Federation::start_with(&Options {
-            protocol_version,
-            ..Options::default()
-        }));
+fn a_list_is_imported_in_batches_or_singly_if_the_key_cannot_sign_batches() {
+    for action in ["membership.set_many", "membership.set"] {
+        let federation = start_club();
         let operator = federation.operator();
         operator.cli("key new ./keys/import.key");
         operator.cli(&format!(

@@ -27,13 +27,13 @@ fn an_operator_sets_up_a_site_and_looks_after_it() {
     snapshot!("cli_catalogue", catalogue);
 
     operator.cli("tab cash alice --sats 5000 --reason cash");
-    let purchase = alice.cli("vend buy --machine m1 --slot A3 --tab alice");
+    let purchase = alice.cli("sale buy --machine m1 --slot A3 --tab alice");
     operator
         .rest()
         .wait_for("vends", |list| list["vends"][0]["state"] == "Dispensed");
     let tab = alice.transcript(&["tab transfer --to operator --sats 300", "tab show alice"]);
     snapshot!("cli_tab", format!("{purchase}\n{tab}"));
-    let overview = operator.transcript(&["vends list", "balance", "doctor", "status"]);
+    let overview = operator.transcript(&["sales list", "trial-balance", "doctor", "status"]);
     snapshot!("cli_overview", overview);
 }
 
@@ -45,8 +45,8 @@ fn a_mistake_is_explained_and_has_its_exit_code() {
         "tab transfer --to operator --sats 2500 --json",
         "tab transfer --to operator --sats lots",
         "sites set lab --name Fablab",
-        "vend quote --machine m999 --slot A1",
-        "vend quote --machine m1 --slot A1",
+        "sale quote --machine m999 --slot A1",
+        "sale quote --machine m1 --slot A1",
     ]);
     snapshot!("cli_mistakes", mistakes);
 }

@@ -37,7 +37,7 @@ fn a_chore_is_done_confirmed_and_rewarded_and_only_one_can_claim_its_next_round(
     operator.cli("report chores").assert_prints("alice");
 
     let list = operator.json("lists show chores");
-    let claim = format!("promises claim chores {} --json", list["promises"][0]["id"]);
+    let claim = format!("tasks claim chores {} --json", list["promises"][0]["id"]);
     let far_bob = bob.at_node(3);
     far_bob.wait_for("lists show chores", "alice has kept 1 of 1");
     let mut outputs = thread::scope(|scope| {
@@ -88,7 +88,7 @@ fn members_write_borrow_and_find_only_what_they_may_see() {
         .cli("present list alpha")
         .assert_prints("you are hidden");
 
-    operator.cli("assets set broom-1 --site alpha --name Broom");
+    operator.cli("equipment set broom-1 --site alpha --name Broom");
     operator.cli("sites set roof --name Roof");
     operator.cli("stock send m1 A1 6 roof");
     let mut admin = operator.browser();
@@ -98,11 +98,11 @@ fn members_write_borrow_and_find_only_what_they_may_see() {
         .assert_shows("\n! ")
         .submit("Lend it", &[("To this member", "bob")]);
     snapshot!("equipment", admin);
-    let broom = operator.cli("assets show broom-1");
+    let broom = operator.cli("equipment show broom-1");
     broom.assert_prints("lent it to bob");
 
     let flat = bob.create("lists new Flat --share alice");
-    bob.cli("promises add flat Brooms");
+    bob.cli("tasks add flat Brooms");
     phone
         .open("/me/search")
         .submit("Search", &[("Words", "BRÖOM")]);
@@ -161,18 +161,4 @@ fn storage_boxes_are_given_out_and_listed_when_their_member_has_left() {
     admin
         .open("/me/search?q=cellar")
         .assert_lacks("storage box");
-}
-
-#[test]
-fn storage_boxes_ask_for_the_upgrade_in_an_older_federation() {
-    let federation = Federation::start_with(&Options {
-        protocol_version: 2,
-        ..Options::default()
-    });
-    federation.add_site();
-    let mut admin = federation.operator().browser();
-    admin.open("/desk/storage-boxes");
-    admin
-        .assert_shows("need protocol version 3")
-        .assert_lacks("Add a box");
 }

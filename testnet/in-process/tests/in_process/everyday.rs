@@ -82,8 +82,8 @@ fn a_link_leads_to_no_other_site() {
 fn by_email_a_member_tops_up_and_buys_within_the_limit_and_takes_nothing_out() {
     let federation = start_club();
     let (operator, machine) = (federation.operator(), federation.start_machine());
-    operator.cli("accounts set alpha --currency EUR --everyday-limit 3");
-    operator.cli("accounts deposit alpha carla 20");
+    operator.cli("balances set alpha --currency EUR --everyday-limit 3");
+    operator.cli("balances deposit alpha carla 20");
     let mut phone = federation.browser();
     sign_in(&federation, &mut phone, "/me/buy");
     phone
@@ -218,8 +218,8 @@ fn an_invitation_says_why_it_is_of_no_use_after_a_sign_in_by_email() {
 fn a_member_freezes_her_lost_phone_by_email() {
     let federation = start_club();
     let (operator, _machine) = (federation.operator(), federation.start_machine());
-    operator.cli("accounts set alpha --currency EUR");
-    operator.cli("accounts deposit alpha carla 20");
+    operator.cli("balances set alpha --currency EUR");
+    operator.cli("balances deposit alpha carla 20");
     let (mut lost, mut new) = (federation.browser(), federation.browser());
     sign_in(&federation, &mut lost, "/me/buy");
     sign_in(&federation, &mut new, "/me/account");
@@ -263,7 +263,7 @@ fn a_member_freezes_her_lost_phone_by_email() {
     // A link ends with the address that it was sent to.
     ask(&mut federation.browser(), "/me", CARLA);
     let email = federation.mailbox().take(CARLA, "your link to sign in");
-    operator.cli("members details carla --mail new@example.org");
+    operator.cli("members details carla --email new@example.org");
     federation
         .browser()
         .open(email.link("/sign-in/"))
@@ -327,7 +327,7 @@ fn no_invitation_goes_to_the_mailbox_of_a_dismissed_treasurer() {
     operator.cli("sites grant alpha alice --role treasurer");
     federation
         .user("alice")
-        .cli("members details carla --mail tom@example.org");
+        .cli("members details carla --email tom@example.org");
     let mut board = operator.browser();
     board.open("/desk").assert_lacks("cannot sign in by email");
     board.open("/desk/members").assert_shows("Invite all");

@@ -70,7 +70,7 @@ fn a_pricing_script_sets_prices_within_its_limits() {
     let script = r#"(module (func (export "price") (result i64) i64.const 1200))"#;
     federation.write("flat.wasm", wat::parse_str(script).unwrap());
     let operator = federation.operator();
-    operator.cli("programs deploy alpha flat ./flat.wasm");
+    operator.cli("scripts deploy alpha flat ./flat.wasm");
     snapshot!("admin_programs", operator.browser().open("/desk/programs"));
     federation
         .browser()

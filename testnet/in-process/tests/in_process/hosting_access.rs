@@ -25,7 +25,7 @@ fn a_key_with_limits_gets_no_shell_in_an_addon() {
     let federation = Federation::start();
     federation.add_site();
     let (operator, laptop) = (federation.operator(), federation.user("laptop"));
-    operator.cli("key add ./keys/laptop.key --desk");
+    operator.cli("key add ./keys/laptop.key --admin");
     operator.cli("addons set alpha camera --at alpha --publisher alice");
     let rule = |user: &User<'_>| {
         let output = user.try_cli("addons exec alpha camera --json -- id");

@@ -26,7 +26,7 @@ fn a_stranger_applies_is_accepted_pays_and_has_a_receipt() {
     let mut federation = start_club();
     federation
         .operator()
-        .cli("members details operator --mail board@example.org");
+        .cli("members details operator --email board@example.org");
     let text = "A workshop for <b>everyone</b>.\nOpen on Tuesdays.";
     federation
         .operator()

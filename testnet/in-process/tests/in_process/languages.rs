@@ -56,7 +56,7 @@ fn the_clubs_language_holds_for_members_who_have_chosen_none() {
         .browser()
         .open("/desk/settings")
         .submit("Save", &[("The club's language", "Deutsch")]);
-    operator.cli("members enrol alpha dora --plan full --name Dora --mail dora@example.org");
+    operator.cli("members enrol alpha dora --plan full --name Dora --email dora@example.org");
     let email = federation.mailbox().take("dora@example.org", "Beitrag");
     assert!(
         email.text.starts_with("Hallo Dora,") && email.raw.contains("lang="),

@@ -1,6 +1,6 @@
 //! What several operators and their members see of debts, cover and consent.
 
-use dctrl_in_process::{Federation, Options, User, snapshot};
+use dctrl_in_process::{Federation, User, snapshot};
 
 use serde_json::json;
 
@@ -85,7 +85,7 @@ fn recorded_cash_is_a_debt_that_is_refunded_once_its_operator_has_paid_it() {
 fn a_command_that_needs_consent_makes_an_offer_or_a_proposal_and_says_so() {
     let federation = Federation::start();
     let (mallory, alice) = (add_mallory(&federation), federation.user("alice"));
-    mallory.cli("club set south --keepers alpha");
+    mallory.cli("club set south --custodians alpha");
     mallory.cli("club plan south gold --price 5000 --name Gold");
     let commands = [
         "members enrol south alice --plan gold",
@@ -124,7 +124,7 @@ fn the_admin_pages_say_that_a_role_waits_for_consent_and_release_a_member() {
         .assert_lacks("Waits for their consent");
 
     let operator = federation.operator();
-    operator.cli("club set alpha --keepers alpha");
+    operator.cli("club set alpha --custodians alpha");
     operator.cli("club plan alpha full --price 5000 --name Full");
     operator.cli("members enrol alpha alice --plan full");
     federation
@@ -150,31 +150,6 @@ fn the_admin_pages_say_that_a_role_waits_for_consent_and_release_a_member() {
     let export = operator.cli("members export alpha");
     export.assert_prints("alice");
     assert!(export.stderr.contains("alice was released"), "{export}");
-}
-
-#[test]
-fn on_protocol_version_1_doctor_says_that_the_holes_are_open() {
-    let federation = Federation::start_with(&Options {
-        protocol_version: 1,
-        ..Options::default()
-    });
-    let operator = federation.operator();
-    let warning = "These holes are open until the upgrade to version 2";
-
-    add_mallory(&federation);
-    operator.try_cli("doctor").assert_prints(warning);
-    for line in [
-        "debts list",
-        "decisions propose-limit mallory --limit 5",
-        "members set alice --home south",
-    ] {
-        assert_eq!(operator.refusal(line), "protocol.version");
-    }
-    operator
-        .browser()
-        .open("/desk/bitcoin")
-        .assert_shows("In the wallet")
-        .assert_lacks("What operators owe");
 }
 
 #[test]

@@ -11,13 +11,13 @@ const GMAIL_OVER_QUOTA: &str = "550-5.4.5 Daily user sending limit exceeded. For
 
 fn enrol(federation: &Federation, id: &str) {
     federation.operator().cli(&format!(
-        "members enrol alpha {id} --plan full --name {id} --mail {id}@example.org"
+        "members enrol alpha {id} --plan full --name {id} --email {id}@example.org"
     ));
 }
 
 fn send_news(federation: &Federation) {
     federation.write("news.txt", "Assembly\nCome, {name}!");
-    federation.operator().cli("mail news alpha ./news.txt");
+    federation.operator().cli("email news alpha ./news.txt");
 }
 
 #[test]

@@ -1,24 +1,31 @@
 //! Personal data in a federation of two nodes, of which only alpha is the club's data custodian.
 
 use dctrl_in_process::{Federation, Options, Output, User, snapshot, wait_until};
-use dctrl_proto::protocol_version::NEWEST;
-use serde_json::json;
+use serde_json::{Value, json};
 
 const OTHER: u16 = 1;
 
-fn start(protocol_version: u32) -> Federation {
+fn start_without_club() -> Federation {
     let federation = Federation::start_with(&Options {
         nodes: 2,
-        protocol_version,
         ..Options::default()
     });
     federation.add_site();
+    federation
+}
+
+fn add_club(federation: &Federation) {
     let operator = federation.operator();
     operator.cli("club set alpha --custodians alpha");
     operator.cli("club plan alpha free --price 0");
     operator
         .rest()
         .wait_for("clubs/alpha", |club| club["keepers"][0].is_object());
+}
+
+fn start() -> Federation {
+    let federation = start_without_club();
+    add_club(&federation);
     federation
 }
 
@@ -43,19 +50,36 @@ fn as_node(federation: &Federation, node: u16, line: &str) -> Output {
     ))
 }
 
+/// Submits an action like a program that does not encrypt, and returns the id of what it has made.
+fn in_clear(user: &User<'_>, action: &str, payload: &Value) -> String {
+    let answer = user.rest().act(&user.identity(), action, payload).json();
+    assert_eq!(answer["stage"], "Final", "{answer}");
+    assert!(answer["receipt"]["refusal"].is_null(), "{answer}");
+    answer["receipt"]["subject"]
+        .as_str()
+        .unwrap_or_default()
+        .to_owned()
+}
+
+fn add_task_in_clear(user: &User<'_>) {
+    let list = in_clear(user, "list.set", &json!({"name": "Therapy"}));
+    let task = json!({"list_id": list, "kind": "Chore", "fields": {"title": "See the doctor"}});
+    in_clear(user, "promise.make", &task);
+}
+
 /// All current records and the journal, as the other operator's node shows them.
 fn seen_elsewhere(federation: &Federation) -> String {
     let operator = federation.operator().at_node(OTHER);
     format!(
         "{}{}",
-        operator.cli("facts --json"),
+        operator.cli("records --json"),
         operator.rest().get("journal").json()
     )
 }
 
 #[test]
 fn names_and_messages_are_read_at_the_custodian_and_other_nodes_say_where_to_go() {
-    let federation = start(2);
+    let federation = start();
     let (dora, id) = join(&federation);
     assert!(id.starts_with("m-"), "{id}");
     let mut browser = dora.sign_in();
@@ -124,9 +148,9 @@ fn names_and_messages_are_read_at_the_custodian_and_other_nodes_say_where_to_go(
 
 #[test]
 fn a_member_gets_a_copy_of_her_data_and_erasure_reaches_all_of_it() {
-    let federation = start(2);
+    let federation = start();
     let ((dora, id), operator) = (join(&federation), federation.operator());
-    operator.cli(&format!("members enrol alpha {id} --plan free --groups jobless --reduction 50 --mail dora@example.org"));
+    operator.cli(&format!("members enrol alpha {id} --plan free --groups jobless --reduction 50 --email dora@example.org"));
     operator.cli(&format!(
         "tab cash {id} --sats 700 --reason 'for her medicine'"
     ));
@@ -165,7 +189,7 @@ fn a_member_gets_a_copy_of_her_data_and_erasure_reaches_all_of_it() {
     operator.cli(&format!("members end {id} --ban"));
     operator.cli(&format!("members erase {id}"));
     let lines = [
-        "facts",
+        "records",
         "events",
         "search hospital",
         &format!("members data {id}"),
@@ -177,38 +201,41 @@ fn a_member_gets_a_copy_of_her_data_and_erasure_reaches_all_of_it() {
     for word in words.into_iter().filter(|word| *word != "jobless") {
         assert!(!after.contains(word), "{word} is in {after}");
     }
-    assert!(!operator.cli("facts --json").to_string().contains("jobless"));
+    assert!(
+        !operator
+            .cli("records --json")
+            .to_string()
+            .contains("jobless")
+    );
     operator
         .cli("messages list alpha")
         .assert_prints("[erased]");
 }
 
 #[test]
-fn the_upgrade_encrypts_what_was_stored_in_clear_and_contracts_can_still_be_verified() {
-    let federation = start(1);
+fn a_new_club_encrypts_what_was_stored_in_clear_and_contracts_can_still_be_verified() {
+    let federation = start_without_club();
     let (operator, alice) = (federation.operator(), federation.user("alice"));
-    operator.cli("members enrol alpha alice --plan free --groups jobless");
-    operator.cli("members set alice --name 'Alice Realname'");
-    operator.cli("tab cash alice --sats 700 --reason 'for her medicine'");
-    alice.cli("messages post alpha 'I am in hospital'");
-    let list = alice.create("lists new Therapy");
-    alice.cli(&format!("promises add {list} 'See the doctor'"));
-    let propose = |title: &str| {
-        let terms = json!({"kind": "Hosting", "site_id": "alpha", "title": title, "member_id": "alice", "price": {"sats": 1}, "notice_days": 30});
-        let id = operator.create(&format!(
-            "submit contract.propose '{}'",
-            json!({"terms": terms})
-        ));
+    let key = hex::encode(alice.identity().public_key());
+    let member = json!({"id": "alice", "name": "Alice Realname", "key": key, "roles": ["member"], "status": "Active"});
+    in_clear(&operator, "member.set", &json!({"member": member}));
+    let cash = json!({"member_id": "alice", "sats": 700, "reason": "for her medicine"});
+    in_clear(&operator, "tab.cash", &cash);
+    let message = json!({"site_id": "alpha", "text": "I am in hospital"});
+    in_clear(&alice, "message.post", &message);
+    add_task_in_clear(&alice);
+    let proposal = |title: &str| json!({"terms": {"kind": "Hosting", "site_id": "alpha", "title": title, "member_id": "alice", "price": {"sats": 1}, "notice_days": 30}});
+    let sign = |id: String| {
         let digest = alice.json(&format!("contracts show {id}"))["versions"][0]["digest"].take();
         for party in [&operator, &alice] {
             party.cli(&format!("contracts sign {id} {}", digest.as_str().unwrap()));
         }
         id
     };
-    let old = propose("A corner for her wheelchair");
+    let old = proposal("A corner for her wheelchair");
+    let old = sign(in_clear(&operator, "contract.propose", &old));
     let words = [
         "Realname",
-        "jobless",
         "medicine",
         "hospital",
         "Therapy",
@@ -222,9 +249,7 @@ fn the_upgrade_encrypts_what_was_stored_in_clear_and_contracts_can_still_be_veri
             .all(|word| seen_elsewhere(&federation).contains(word))
     );
 
-    for node in [0, OTHER] {
-        as_node(&federation, node, "nodes upgrade").assert_prints(&NEWEST.to_string());
-    }
+    add_club(&federation);
     wait_until("all texts to be encrypted", || {
         let seen = seen_elsewhere(&federation);
         words
@@ -234,10 +259,9 @@ fn the_upgrade_encrypts_what_was_stored_in_clear_and_contracts_can_still_be_veri
     });
     let copy = alice.json("members data").to_string();
     assert!(words.iter().all(|word| copy.contains(word)), "{copy}");
-    for (id, title) in [
-        (old, "wheelchair"),
-        (propose("A shelf for her crutches"), "crutches"),
-    ] {
+    let new = proposal("A shelf for her crutches");
+    let new = sign(operator.create(&format!("submit contract.propose '{new}'")));
+    for (id, title) in [(old, "wheelchair"), (new, "crutches")] {
         alice.cli(&format!("contracts export {id} ./contract.json"));
         let verified = alice.cli("contracts verify ./contract.json");
         verified.assert_prints(title);
@@ -248,7 +272,7 @@ fn the_upgrade_encrypts_what_was_stored_in_clear_and_contracts_can_still_be_veri
 
 #[test]
 fn a_new_custodian_gets_the_keys_and_only_then_can_the_old_one_leave() {
-    let federation = start(2);
+    let federation = start();
     let ((dora, id), operator) = (join(&federation), federation.operator());
     dora.cli("messages post alpha 'The lathe is free'");
     let leave = || as_node(&federation, 0, "nodes leave alpha");
@@ -273,7 +297,7 @@ fn a_new_custodian_gets_the_keys_and_only_then_can_the_old_one_leave() {
 
 #[test]
 fn a_search_reveals_nothing_of_a_text_that_was_copied_into_ones_own() {
-    let federation = start(2);
+    let federation = start();
     let ((dora, _), alice) = (join(&federation), federation.user("alice"));
     let message = json!({"site_id": "alpha", "member_ids": ["operator"], "text": "hospital"});
     let rest = dora.rest().with_header("idempotency-key", &"ab".repeat(16));
@@ -291,20 +315,17 @@ fn a_search_reveals_nothing_of_a_text_that_was_copied_into_ones_own() {
 
 #[test]
 fn a_text_that_gets_no_key_does_not_keep_the_others_in_clear() {
-    let federation = start(1);
+    let federation = start_without_club();
     let (operator, alice) = (federation.operator(), federation.user("alice"));
-    operator.cli("members enrol alpha alice --plan free");
     for number in 0..33 {
         operator.cli(&format!(
             "sites set room-{number} --name Room --parent alpha"
         ));
-        operator.cli(&format!("messages post room-{number} Hello"));
+        let message = json!({"site_id": format!("room-{number}"), "text": "Hello"});
+        in_clear(&operator, "message.post", &message);
     }
-    let list = alice.create("lists new Therapy");
-    alice.cli(&format!("promises add {list} 'See the doctor'"));
-    for node in [0, OTHER] {
-        as_node(&federation, node, "nodes upgrade").assert_prints(&NEWEST.to_string());
-    }
+    add_task_in_clear(&alice);
+    add_club(&federation);
     wait_until("the task to be encrypted", || {
         let seen = seen_elsewhere(&federation);
         if seen.contains("doctor") {

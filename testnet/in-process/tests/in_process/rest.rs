@@ -124,7 +124,7 @@ fn a_stream_has_what_its_token_allows_and_ends_with_the_right_to_it() {
     a_narrow_token_sees_its_scopes_until_it_is_revoked(&federation, &alice);
 
     let laptop = federation.user("laptop");
-    operator.cli("key add ./keys/laptop.key --desk");
+    operator.cli("key add ./keys/laptop.key --admin");
     operator.cli("sites grant alpha alice --role treasurer");
     for (user, command, reason) in [
         (laptop, "key revoke ./keys/laptop.key", "reader.unknown"),

@@ -91,8 +91,8 @@ fn club_to_move() -> Federation {
     let operator = old.operator();
     for line in [
         "members enrol alpha kid --payer carla --name Kid --groups choir",
-        "accounts set alpha --currency EUR",
-        "accounts deposit alpha carla 7.50",
+        "balances set alpha --currency EUR",
+        "balances deposit alpha carla 7.50",
         "key new ./fob.key",
         "fobs add carla 0007654321 --site alpha --fob-key ./fob.key --label red",
         "dues record carla 3.50",

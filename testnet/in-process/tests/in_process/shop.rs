@@ -37,7 +37,7 @@ fn an_empty_slot_and_an_unknown_machine_are_refused_without_an_address() {
         ("m1", "Z9", 4, "NOTFOUND"),
     ] {
         let output = operator.try_cli(&format!(
-            "vend quote --machine {machine} --slot {slot} --json"
+            "sale quote --machine {machine} --slot {slot} --json"
         ));
         let error = output.json()["error"].take();
         assert!(

@@ -99,7 +99,7 @@ fn an_operator_shows_the_second_factor_again_for_what_matters() {
     let federation = Federation::start();
     let _machine = federation.start_machine();
     let (operator, rest) = (federation.operator(), federation.rest());
-    let codes = operator.set_password("--desk");
+    let codes = operator.set_password("--admin");
     let mut admin = federation.browser();
     admin.sign_in("operator", &codes[0]).follow("Admin pages");
     admin.follow("Fill").submit("Save and go on", &[]);

@@ -23,7 +23,7 @@ fn wait_for_vend(federation: &Federation, id: &str, state: &str) -> Value {
 /// A guest pays 700 sats too much, and Alice redeems them.
 fn redeem_a_surplus(federation: &Federation, alice: &User<'_>) {
     let operator = federation.operator();
-    let quote = operator.json("vend quote --machine m1 --slot A1 --claim");
+    let quote = operator.json("sale quote --machine m1 --slot A1 --claim");
     let [code, id, address] = [
         &quote["claim_code"],
         &quote["vend"]["id"],
@@ -54,7 +54,7 @@ fn a_tab_is_topped_up_spent_credited_shared_and_reconciles() {
     federation.mine(1);
     wait_for_balance(&federation, "alice", 10_000);
 
-    let buy = || alice.create("vend buy --machine m1 --slot A1 --tab alice");
+    let buy = || alice.create("sale buy --machine m1 --slot A1 --tab alice");
     let machine = federation.start_machine();
     wait_for_vend(&federation, &buy(), "Dispensed");
     assert_eq!(machine.pulses(), 1);
@@ -97,7 +97,7 @@ fn people_are_shown_only_to_those_whom_they_concern() {
     assert_eq!(members.as_array().unwrap().len(), 1);
     assert_eq!(members[0]["id"], "alice");
     assert_eq!(alice.refusal("tab show operator"), "reader.role");
-    assert_eq!(alice.refusal("balance"), "reader.role");
+    assert_eq!(alice.refusal("trial-balance"), "reader.role");
 
     let stranger = federation.user("stranger");
     stranger.cli("products list");
@@ -117,7 +117,7 @@ fn a_members_history_has_only_their_purchases_and_only_those_that_the_reader_may
     federation.mine(1);
     wait_for_balance(&federation, "alice", 10_000);
     let _machine = federation.start_machine();
-    let vend = alice.create("vend buy --machine m1 --slot A1 --tab alice");
+    let vend = alice.create("sale buy --machine m1 --slot A1 --tab alice");
     wait_for_vend(&federation, &vend, "Dispensed");
 
     let mut admin = operator.browser();

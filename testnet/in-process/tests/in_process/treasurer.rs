@@ -1,15 +1,13 @@
 //! The treasurer's imports, direct debits and papers, by commands and on the pages.
 
 use dctrl_host::clock::now_ms;
-use dctrl_in_process::{Federation, Options, snapshot};
+use dctrl_in_process::{Federation, snapshot};
 use dctrl_proto::calendar::{Day, Zone};
 use serde_json::Value;
 
-use crate::club::{found_club, start_club};
+use crate::club::start_club;
 
 const IBAN: &str = "DE02120300000000202051";
-/// The references of Carla, and of Emil.
-const REFERENCES: [&str; 2] = ["RF7400000001", "RF4700000002"];
 
 fn day() -> Day {
     Zone::default().day(now_ms()).plus(-2)
@@ -118,35 +116,6 @@ fn a_split_transfer_is_booked_once_and_can_be_undone() {
         .submit("Forget", &[])
         .assert_lacks("Remembered columns");
     federation.assert_consistent();
-}
-
-#[test]
-fn a_federation_of_protocol_version_1_books_statements_as_before() {
-    let federation = with_emil(found_club(Federation::start_with(&Options {
-        protocol_version: 1,
-        ..Options::default()
-    })));
-    let (day, [carla, emil]) = (day(), REFERENCES);
-    federation.write(
-        "bank.csv",
-        format!("Date;Text;Amount\n{day};{carla} {emil};47,00\n{day};{emil};23,50\n"),
-    );
-    assert_eq!(
-        import(&federation, "dues import alpha ./bank.csv"),
-        ["unclear", "pay"]
-    );
-    assert_eq!(
-        import(&federation, "dues import alpha ./bank.csv"),
-        ["unclear", "nothing"]
-    );
-    federation
-        .operator()
-        .cli("dues pdf emil.0001 --receipt --out ./receipt.pdf");
-    assert!(
-        std::fs::read(federation.path("receipt.pdf"))
-            .unwrap()
-            .starts_with(b"%PDF")
-    );
 }
 
 #[test]
@@ -265,7 +234,7 @@ fn papers_are_for_the_member_and_the_club_only() {
 fn an_import_of_members_is_undone_and_can_then_be_repeated() {
     let federation = start_club();
     let operator = federation.operator();
-    operator.cli("accounts set alpha --currency EUR");
+    operator.cli("balances set alpha --currency EUR");
     operator.cli("key new ./fob.key");
     federation.write("list.csv", "Name;Mail;Phone;Fob;Balance;Joined\nCarla Weiß;carla@example.org;030 1;;;\nIda Falk;ida@example.org;;123456;4,00;2019-01-01\n");
     let command = format!(
@@ -360,12 +329,12 @@ fn placeholders_in_double_braces_are_filled_in_or_refused() {
         "Dues\n\nHello {{name}}, pay {{ amount }}. {{ is a brace.",
     );
     operator
-        .cli("mail template alpha invoice ./good.txt --preview")
+        .cli("email template alpha invoice ./good.txt --preview")
         .assert_prints("Hello Alex Example, pay 23.50\u{a0}EUR. { is a brace.");
     for text in ["{{first_name}}", "%name%", "${name}"] {
         federation.write("bad.txt", format!("Dues\n\nHello {text}"));
         assert_eq!(
-            operator.refusal("mail template alpha invoice ./bad.txt"),
+            operator.refusal("email template alpha invoice ./bad.txt"),
             "mail.template",
             "{text}"
         );
@@ -388,7 +357,7 @@ fn placeholders_in_double_braces_are_filled_in_or_refused() {
             &[("Text", "Hello {{name}}, pay {{amount}}.")],
         )
         .assert_shows("Your own wording");
-    operator.cli("members enrol alpha emil --plan full --name Emil --mail emil@example.org");
+    operator.cli("members enrol alpha emil --plan full --name Emil --email emil@example.org");
     let email = federation.mailbox().take("emil@example.org", "your dues");
     assert!(
         email.text.starts_with("Hello Emil, pay €23.50"),

@@ -58,13 +58,13 @@ fn no_page_email_or_alert_mentions_bitcoin() {
     let without_club = crawl(shop.operator().browser(), &["/desk"]);
     let federation = found_club(Federation::start_with(&options));
     let (operator, alice) = (federation.operator(), federation.user("alice"));
-    operator.cli("accounts set alpha --currency EUR");
-    operator.cli("accounts deposit alpha alice 7");
-    operator.cli("members enrol alpha alice --plan full --mail alice@example.org");
+    operator.cli("balances set alpha --currency EUR");
+    operator.cli("balances deposit alpha alice 7");
+    operator.cli("members enrol alpha alice --plan full --email alice@example.org");
     operator.cli("key new ./fob.key");
     operator.cli("fobs add alice 0012345678 --site alpha --fob-key ./fob.key");
     let _machine = federation.start_machine();
-    alice.cli("accounts buy alice --machine m1 --slot A1");
+    alice.cli("balances buy alice --machine m1 --slot A1");
 
     let invoice = federation.mailbox().take("carla@example.org", "your dues");
     snapshot!("email_invoice_without_bitcoin", invoice);

@@ -132,7 +132,7 @@ fn a_trainer_reads_the_names_of_the_members_but_nothing_else_about_them() {
     let bob = federation.add_member("bob", "Bob");
     let operator = federation.operator();
     operator.cli("members enrol alpha cleo --plan full");
-    operator.cli(r#"members details cleo --name "Cleo Weiss" --mail cleo@example.org"#);
+    operator.cli(r#"members details cleo --name "Cleo Weiss" --email cleo@example.org"#);
     admin.follow("Members and trainers");
     admin.submit_near("Appoint", "Save", &[("Member", "Bob"), ("Trainer", "yes")]);
     bob.browser()

@@ -156,7 +156,7 @@ async fn quote(federation: &Federation, story: &Story) -> Result<Vend> {
     let shown = federation
         .cli()
         .run(&[
-            "vend",
+            "sale",
             "quote",
             "--machine",
             MACHINE,

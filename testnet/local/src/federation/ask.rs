@@ -15,7 +15,7 @@ impl Federation {
     pub async fn quote(&self, slot: &str) -> Result<Vend> {
         let answer = self
             .cli()
-            .json(&["vend", "quote", "--machine", MACHINE, "--slot", slot])
+            .json(&["sale", "quote", "--machine", MACHINE, "--slot", slot])
             .await?;
         let vend = answer.get("vend").context("a quote without a vend")?;
         serde_json::from_value(vend.clone()).context("a quote with a strange vend")

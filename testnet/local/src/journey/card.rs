@@ -111,11 +111,11 @@ impl<'a> Testbed<'a> {
             "sites grant alpha alice --role member",
             "club set alpha --zone UTC --currency EUR --custodians alpha --quiet 0-0 --notice-days 1",
             "club plan alpha full --name Full --price 23.50 --pro-rata false",
-            "accounts set alpha --currency EUR",
+            "balances set alpha --currency EUR",
         ] {
             cli.line(line).await?;
         }
-        let enrol = "members enrol alpha alice --plan full --name Alice --mail alice@example.org";
+        let enrol = "members enrol alpha alice --plan full --name Alice --email alice@example.org";
         until(LIMIT, "the data custodian", async || {
             cli.line(enrol).await.map(|_| Some(()))
         })

@@ -176,11 +176,7 @@ async fn add_chores(federation: &Federation, admin_browser: &Phone<'_>) -> Resul
         .browser
         .shows("every 2 weeks · #kitchen")
         .await?;
-    run(
-        federation,
-        &["promises add chores Sweep --key keys/bob.key"],
-    )
-    .await?;
+    run(federation, &["tasks add chores Sweep --key keys/bob.key"]).await?;
     let all = federation.cli().line("lists show chores").await?;
     let id = |at: usize| {
         all["promises"][at]["id"]

@@ -141,7 +141,7 @@ impl Stage<'_> {
     async fn sell(&mut self) -> Result<usize> {
         self.computers[0].start_agent("machine-m1/agent.toml")?;
         let alpha = &self.computers[0];
-        let quote = ["vend", "quote", "--machine", "m1", "--slot", "A1"];
+        let quote = ["sale", "quote", "--machine", "m1", "--slot", "A1"];
         let quote = until(LIMIT, "the machine to sell", async || {
             let (ok, said) = alpha.json(&quote).await?;
             ensure!(ok, "{said}");
@@ -157,7 +157,7 @@ impl Stage<'_> {
         alpha.dctrl(&["chain", "pay", address, &sats]).await?;
         alpha.dctrl(&["chain", "mine"]).await?;
         until(LIMIT, "the can", async || {
-            let (_, said) = alpha.json(&["vend", "show", vend]).await?;
+            let (_, said) = alpha.json(&["sale", "show", vend]).await?;
             Ok((said["vend"]["state"] == "Dispensed").then_some(()))
         })
         .await?;
@@ -179,7 +179,7 @@ fn gathering() -> [&'static str; 10] {
         "charlie.card.json",
         "--wallet",
         "wallet.txt",
-        "--rules",
+        "--policy",
         "rules.toml",
     ]
 }

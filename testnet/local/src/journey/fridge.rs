@@ -109,7 +109,7 @@ async fn open_accounts(federation: &Federation, board: &Browser<'_>, home: &str)
     board.press("Save").await?;
     prints(
         federation,
-        "accounts list alpha --json",
+        "balances list alpha --json",
         "\"offline_allowance\":400",
     )
     .await?;
@@ -149,7 +149,7 @@ async fn booked(federation: &Federation, cents: i64) -> Result<AccountList> {
         let list: AccountList = serde_json::from_value(
             federation
                 .cli()
-                .line("accounts statement alpha alice")
+                .line("balances statement alpha alice")
                 .await?,
         )?;
         let balance = list.accounts.first().context("no account")?.balance;

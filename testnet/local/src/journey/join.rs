@@ -301,7 +301,7 @@ impl<'a> Club<'a> {
         let records = self
             .federation
             .cli()
-            .run(&["facts", "--json"])
+            .run(&["records", "--json"])
             .await?
             .ok()?;
         Ok(records.contains(person.first_name()))

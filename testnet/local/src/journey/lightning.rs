@@ -268,7 +268,7 @@ async fn dues(
 ) -> Result<()> {
     for line in [
         "sites set lab",
-        "club set lab --keepers alpha",
+        "club set lab --custodians alpha",
         "club plan lab full --price 700 --pro-rata false",
         "members enrol lab operator --plan full",
         "members end operator",

@@ -49,7 +49,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     let tried = federation
         .cli()
         .run(&[
-            "programs",
+            "scripts",
             "try",
             &module(federation),
             "--hour",
@@ -80,7 +80,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
         &[&format!("decisions approve {id} --key keys/copayer-1.key")],
     )
     .await?;
-    prints(federation, "programs list", "celsius = 31").await?;
+    prints(federation, "scripts list", "celsius = 31").await?;
     let rule_sats = buy(federation, &phone, "program-price").await?;
     ensure!(RULE_PRICES.contains(&rule_sats), "she has paid {rule_sats}");
 
@@ -127,7 +127,7 @@ fn build(federation: &Federation, source: &str) -> Result<()> {
 async fn propose(federation: &Federation, more: &str) -> Result<String> {
     let said = federation
         .cli()
-        .line(&format!("programs deploy alpha heat rule.wasm{more}"))
+        .line(&format!("scripts deploy alpha heat rule.wasm{more}"))
         .await?;
     Ok(said["receipt"]["subject"]
         .as_str()

@@ -163,7 +163,7 @@ async fn set_up(phone: &Browser<'_>, id: &str) -> Result<(totp_rs::Totp, Vec<Str
 async fn password(plain: &Browser<'_>, home: &str, id: &str) -> Result<()> {
     plain.open(&format!("{home}me")).await?;
     plain.touch("#password").await?;
-    plain.write("[name=member_id]", id).await?;
+    plain.write("[name=address]", id).await?;
     plain.write("[name=password]", PASSWORD).await?;
     plain.touch("#sign-in").await
 }

@@ -85,7 +85,7 @@ async fn found_club(federation: &mut Federation) -> Result<()> {
         cli.line(line).await?;
     }
     let enrol =
-        "members enrol alpha carla --plan full --mail carla@example.org --groups wood --name";
+        "members enrol alpha carla --plan full --email carla@example.org --groups wood --name";
     let enrol = Vec::from_iter(enrol.split(' ').chain(["Carla Weiss"]));
     until(LIMIT, "the data custodian", async || {
         cli.json(&enrol).await.map(|_| Some(()))

@@ -107,7 +107,7 @@ async fn play(
         federation.dir().join("rules.toml"),
         "[policy.money]\nheld_day_sats_max = 10000000\n",
     )?;
-    cli.line("decisions propose-rules rules.toml").await?;
+    cli.line("decisions propose-policy rules.toml").await?;
     Lightning::allow(federation, 100_000_000).await?;
     lightning.open(federation).await?;
     let mut campaign = Campaign {

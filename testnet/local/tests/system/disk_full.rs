@@ -56,7 +56,7 @@ fn free(folder: &Path) -> Result<u64> {
 async fn quote_at(stage: &Stage, node: usize) -> Result<String> {
     let [.., api] = stage.node_ports(u16::try_from(node)?);
     let url = format!("http://127.0.0.1:{api}");
-    let quote = ["vend", "quote", "--machine", MACHINE, "--slot", SLOT_SATS];
+    let quote = ["sale", "quote", "--machine", MACHINE, "--slot", SLOT_SATS];
     let words = [&["--node", &url], &quote[..]].concat();
     let said = stage.cli().run(&words).await?;
     Ok(format!("{said:?}"))

@@ -56,8 +56,8 @@ async fn an_email_keeps_its_message_id_when_its_mailer_or_its_node_is_killed() -
         "sites set lab --name Lab",
         "club set lab --currency EUR --custodians alpha --quiet 0-0",
         "club plan lab full --price 0",
-        "members enrol lab ida --plan full --mail ida@example.org",
-        &format!("mail news lab {}", file.display()),
+        "members enrol lab ida --plan full --email ida@example.org",
+        &format!("email news lab {}", file.display()),
     ] {
         stage.cli().line(line).await?;
     }

@@ -219,7 +219,7 @@ async fn a_node_that_sees_no_bitcoin_gives_out_no_address() -> Result<()> {
         let refused = stage
             .cli()
             .run(&[
-                "vend",
+                "sale",
                 "quote",
                 "--machine",
                 "m1",

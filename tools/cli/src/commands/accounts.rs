@@ -2,7 +2,6 @@
 
 use clap::{Args, Subcommand};
 use dctrl_proto::currency::decimals;
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     AccountConvert, AccountCorrect, AccountDeposit, AccountLimit, AccountList, AccountOpen,
     AccountPayDues, AccountPayShare, AccountTerms, AccountTermsSet, ListAccountsRequest, MemberId,
@@ -175,14 +174,6 @@ pub(crate) async fn all(
         }
         all = Some(list);
     }
-}
-
-/// A site's accounts for an import. Before protocol version 2 there are none.
-pub(crate) async fn if_any(context: &Context, site_id: &SiteId) -> Result<AccountList, Failure> {
-    if !Change::ClubAccounts.is_in(context.protocol_version().await?) {
-        return Ok(AccountList::default());
-    }
-    all(context, site_id, &MemberId::NONE).await
 }
 
 fn no_accounts(site_id: &SiteId) -> Failure {

@@ -4,7 +4,6 @@ mod papers;
 
 use clap::{Args, Subcommand};
 use dctrl_proto::currency::decimals;
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     Club, ClubReply, ClubSet, DuesPlan, MemberId, PlanPrice, PlanPriceSet, SiteId,
 };
@@ -53,7 +52,7 @@ pub struct SetArgs {
     #[arg(long)]
     currency: Option<String>,
     /// The nodes that can read personal data and send email. Two or more are recommended
-    #[arg(long, alias = "keepers", value_name = "NODES", value_delimiter = ',')]
+    #[arg(long, value_name = "NODES", value_delimiter = ',')]
     custodians: Option<Vec<String>>,
     /// How long to keep access logs and other activity records [default: 30]
     #[arg(long, value_name = "DAYS", value_parser = clap::value_parser!(u32).range(1..=i64::from(Club::RETENTION_DAYS_MAX)))]
@@ -166,11 +165,6 @@ pub(crate) async fn run(context: &mut Context, command: ClubCommand) -> Result<(
 }
 
 async fn set(context: &mut Context, args: SetArgs) -> Result<(), Failure> {
-    if args.retention_days.is_some() {
-        context
-            .require_version(Change::Retention, "--retention-days")
-            .await?;
-    }
     let before = match clubs::if_any(clubs::club(context, &args.site_id, &[]).await)? {
         Some((club, _)) => club,
         None if args.custodians.is_none() => {
@@ -264,9 +258,6 @@ async fn plan(context: &mut Context, args: PlanArgs) -> Result<(), Failure> {
         from_anniversary: args.anniversary.unwrap_or(before.from_anniversary),
         ..before
     };
-    if plan.is_hidden || plan.is_minimum || plan.from_anniversary {
-        clubs::require_dated_changes(context).await?;
-    }
     if let Some(from_on) = args.from {
         let price = Some(PlanPrice {
             from_on,

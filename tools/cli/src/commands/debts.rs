@@ -1,7 +1,6 @@
 //! `dctrl debts`
 
 use clap::Subcommand;
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{Cover, GetBalancesRequest, Sats};
 use dctrl_ui::features::cover;
 use dctrl_ui::table::Table;
@@ -24,24 +23,21 @@ pub enum DebtsCommand {
 pub async fn run(context: &mut Context, command: DebtsCommand) -> Result<(), Failure> {
     match command {
         DebtsCommand::List => {
-            context
-                .require_version(Change::OperatorDebts, "`debts list`")
-                .await?;
-            let cover = load(context).await?.unwrap_or_default();
+            let cover = load(context).await?;
             context.out.show(&cover, human)
         }
     }
 }
 
-/// The cover, if the protocol version knows it.
-pub(super) async fn load(context: &Context) -> Result<Option<Cover>, Failure> {
+/// The wallet's cover.
+pub(super) async fn load(context: &Context) -> Result<Cover, Failure> {
     let request = GetBalancesRequest {
         prefix: "asset:bitcoin".to_owned(),
     };
     let asked = context
         .nodes
         .query(async |mut client| client.get_balances(request.clone()).await);
-    Ok(asked.await?.reply.cover)
+    Ok(asked.await?.reply.cover.unwrap_or_default())
 }
 
 fn human(it: &Cover) -> String {

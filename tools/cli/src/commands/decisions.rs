@@ -13,7 +13,6 @@ use dctrl_proto::v1::{DebtLimit, MemberRelease};
 use dctrl_proto::{
     genesis::cluster_id,
     proposal::decision_id,
-    protocol_version::Change,
     v1::{
         Decision, DecisionApprove, DecisionPropose, FederationPart, FederationPause,
         FederationResume, FederationRules, KeyRecovery, LightningTerms, MachineId, MemberChange,
@@ -46,7 +45,6 @@ pub enum DecisionsCommand {
     /// List open proposals, what is paused, and the decisions since the federation was founded
     List,
     /// Propose a policy change from a file. Settings that the file omits keep their values
-    #[command(alias = "propose-rules")]
     ProposePolicy {
         /// A file with the settings to change, under `[policy]` and `[payouts]`
         file: PathBuf,
@@ -424,17 +422,6 @@ pub(super) async fn propose(
     rules_since_height: u64,
     args: ProposeArgs,
 ) -> Result<(), Failure> {
-    let is_new = match &kind {
-        Kind::DebtLimit(_) | Kind::Release(_) | Kind::Wallet(_) => true,
-        Kind::Policy(policy) => policy.money.iter().any(|it| it.debt_sats_max.is_some()),
-        Kind::Payouts(rules) => rules.allow_uncovered,
-        _ => false,
-    };
-    if is_new {
-        context
-            .require_version(Change::OperatorDebts, "this decision")
-            .await?;
-    }
     if let Kind::Member(change) = &kind {
         let rules = known(context).await?.rules;
         if let Some(warning) =

@@ -117,7 +117,7 @@ impl Source for Nodes<'_> {
         Ok(ask!(self, list_payouts, rows())?.payouts)
     }
 
-    async fn cover(&self) -> Result<Option<Cover>, Failure> {
+    async fn cover(&self) -> Result<Cover, Failure> {
         debts::load(self.0).await
     }
 

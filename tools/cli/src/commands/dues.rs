@@ -7,7 +7,6 @@ use std::path::{Path, PathBuf};
 
 use clap::Subcommand;
 use dctrl_email_templates as templates;
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     Club, DuesInvoice, DuesPay, DuesTransfer, MemberId, MembershipReply, MembershipView, Sats,
     SiteId,
@@ -171,7 +170,7 @@ pub(crate) async fn run(context: &mut Context, command: DuesCommand) -> Result<(
                 amount,
                 id,
                 returned,
-                in_cash: !bank && Change::BankBookings.is_in(context.protocol_version().await?),
+                in_cash: !bank,
             };
             submit_and_show(context, &submit, &action).await
         }

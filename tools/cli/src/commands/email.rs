@@ -83,7 +83,7 @@ pub enum MailCommand {
 #[derive(Args, Debug)]
 pub struct How {
     /// Only show the email as a member would see it
-    #[arg(long, alias = "dry-run")]
+    #[arg(long)]
     preview: bool,
     /// Print the preview as HTML
     #[arg(long, requires = "preview")]

@@ -68,7 +68,6 @@ pub enum Format {
     /// CSV (RFC 4180) with a header row, for programs
     Csv,
     /// CSV with the encoding and dates that Excel and LibreOffice expect. Times are in UTC
-    #[value(alias = "excel")]
     Spreadsheet,
     /// One JSON object, with amounts in sats
     Json,

@@ -100,7 +100,6 @@ pub enum FobsCommand {
     /// Move a site's fobs to a fob key that no other site has
     Rekey(rekey::RekeyArgs),
     /// Block a lost or returned fob
-    #[command(alias = "block")]
     Revoke {
         /// The fob's id or label
         fob: String,

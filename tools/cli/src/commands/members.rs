@@ -7,7 +7,6 @@ mod records;
 mod undo_import;
 
 use clap::{Subcommand, ValueEnum};
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{Member, MemberId, MemberList, MemberSet, MemberStatus, SiteId};
 use dctrl_ui::table::Table;
 use dctrl_ui::terminal::text::{or_dash, short, words};
@@ -114,11 +113,6 @@ pub async fn run(context: &mut Context, command: MembersCommand) -> Result<(), F
             home,
             submit,
         } => {
-            if home.is_some() {
-                context
-                    .require_version(Change::ResponsibleOperators, "--home")
-                    .await?;
-            }
             let known = find_row!(context.nodes, list_members, members, |one| one.id == id);
             if known.as_ref().is_some_and(|one| one.key.is_empty()) {
                 let message =
@@ -126,9 +120,7 @@ pub async fn run(context: &mut Context, command: MembersCommand) -> Result<(), F
                 return Err(Failure::usage("member.key", message));
             }
             // Then any node can take it, not only a data custodian.
-            let keep_name = known.is_some()
-                && name.is_none()
-                && Change::EncryptedTexts.is_in(context.protocol_version().await?);
+            let keep_name = known.is_some() && name.is_none();
             let mut member = known.unwrap_or_else(|| Member {
                 id: id.clone(),
                 name: id.to_string(),

@@ -34,7 +34,7 @@ pub struct ProveArgs {
 enum Kind {
     Tab,
     Member,
-    #[value(name = "sale", alias = "vend")]
+    #[value(name = "sale")]
     Vend,
     Payout,
     Product,

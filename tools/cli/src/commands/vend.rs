@@ -3,7 +3,6 @@
 use std::ops::ControlFlow;
 
 use clap::{Subcommand, ValueEnum};
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     GetVendRequest, MachineId, MemberId, Sats, Vend, VendQuote, VendReply, VendResolve, VendState,
 };
@@ -141,10 +140,6 @@ pub async fn run(context: &mut Context, command: VendCommand) -> Result<(), Fail
             max_price,
             submit,
         } => {
-            if max_price.is_some() {
-                let flag = "--max-price";
-                context.require_version(Change::ClubAccounts, flag).await?;
-            }
             let payload = VendQuote {
                 machine_id: machine,
                 slot,

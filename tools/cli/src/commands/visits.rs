@@ -29,7 +29,7 @@ pub enum VisitsCommand {
         #[arg(value_parser = id)]
         partner: String,
         /// The prepaid amount to take along, which is topped up from your tab after each purchase
-        #[arg(long, alias = "purse", value_name = "SATS", value_parser = parse::sats)]
+        #[arg(long, value_name = "SATS", value_parser = parse::sats)]
         prepaid: Option<Sats>,
         /// The most that the visit may take from your tab per day (default: three times `--prepaid`)
         #[arg(long, value_name = "SATS", value_parser = parse::sats, requires = "prepaid")]

@@ -3,7 +3,6 @@
 use dctrl_import::matching::Outcome;
 use dctrl_proto::{
     action::ACTION_BYTES_MAX,
-    protocol_version::Change,
     v1::{MembershipSet, MembershipSetMany, Refusal, RefusalCode},
 };
 use prost::Message;
@@ -29,9 +28,6 @@ pub(crate) async fn submit_memberships(
     outcomes: &mut [&mut Outcome],
     mut rest: &[RowMembership],
 ) -> Result<(), Failure> {
-    if !Change::ImportBatches.is_in(context.protocol_version().await?) {
-        return submit_singly(context, outcomes, rest).await;
-    }
     while let Some((row, _)) = rest.first() {
         let done = match submit_batch(context, rest).await {
             Ok(done) => done,

@@ -84,7 +84,7 @@ fn a_rules_file_changes_what_it_names_and_nothing_else() {
         let file = file.to_str().unwrap();
         dctrl(
             workdir.path(),
-            &["decisions", "propose-rules", file, "--json"],
+            &["decisions", "propose-policy", file, "--json"],
         )
     };
     propose("\u{feff}[policy]\r\nquote_ms = 1234\r\n");

@@ -63,7 +63,7 @@ fn json(bytes: &[u8]) -> Value {
     serde_json::from_slice(bytes).unwrap()
 }
 
-const QUOTE: [&str; 6] = ["vend", "quote", "--machine", "m1", "--slot", "A1"];
+const QUOTE: [&str; 6] = ["sale", "quote", "--machine", "m1", "--slot", "A1"];
 
 #[test]
 fn a_dead_node_is_passed_over_and_the_answer_names_the_living_one() {
@@ -197,13 +197,13 @@ fn absent_unreachable_and_misused_have_their_own_exit_codes() {
     let node = url(serve(Script::default()));
     let living = folder(&federation().genesis, &[node]);
     assert_eq!(
-        dctrl(living.path(), &["vend", "show", "nope"])
+        dctrl(living.path(), &["sale", "show", "nope"])
             .status
             .code(),
         Some(4)
     );
     assert_eq!(
-        dctrl(living.path(), &["vend", "shove"]).status.code(),
+        dctrl(living.path(), &["sale", "shove"]).status.code(),
         Some(2)
     );
     let dead = folder(&federation().genesis, &[dead_url()]);

@@ -1,7 +1,6 @@
 //! Client sockets with CURVE and explicit limits.
 //!
-//! They send no heartbeats of ZMTP, which can end a node of an older release. TCP's own probes
-//! notice a dead node.
+//! TCP's own probes notice a dead node.
 
 use std::time::{Duration, Instant};
 
@@ -117,7 +116,7 @@ pub(crate) fn is_too_long(reply: &Reply) -> bool {
 }
 
 /// Sends a request without waiting. With `in_parts` the node may answer in several
-/// parts. Ask for that only after [`is_too_long`]: older nodes refuse such a request.
+/// parts. Ask for that only after [`is_too_long`]: such a reply needs a longer timeout.
 pub(crate) fn send_request(socket: &Socket, request: &[u8], in_parts: bool) -> zmq::Result<()> {
     if in_parts {
         socket.send_multipart([request, &[]], DONTWAIT)

@@ -64,7 +64,6 @@ papers-everything = Alles, mit Belegen (ZIP)
 papers-logo = Logo (PNG oder JPEG)
 papers-another-logo = Anderes Logo (PNG oder JPEG)
 papers-remove-logo = Logo entfernen
-papers-need-upgrade = Für ein Logo, einen Kontoinhaber und einen Steuersatz mit drei Nachkommastellen braucht ihr Protokollversion 3.
 papers-year = Jahr
 papers-document = Dokument
 papers-annual-report-and-books = Jahresbericht und Buchungen

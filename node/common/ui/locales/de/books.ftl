@@ -2,7 +2,6 @@ menu-books = Bücher
 books-lines = Einnahmen und Ausgaben
 books-settings = Konten und Kategorien
 books-need-currency = Dieser Verein rechnet in Sats und hat daher keine Bankkonten, über die er Buch führt.
-books-need-upgrade = Für die vollständigen Bücher braucht ihr Protokollversion 3. Ein Betreiber kann sie unter „Beschlüsse“ einschalten.
 books-search = In den Büchern suchen
 books-no-lines = Die Bücher haben für { $year } keine Zeilen. Lade einen Kontoauszug hoch oder trage ein, was bar bezahlt wurde.
 books-to-do-questions =

@@ -50,7 +50,6 @@ cards-webhook-secret = Signaturgeheimnis
 cards-webhook-secret-hint = Stripe zeigt es neben dem Webhook. Es beginnt mit whsec_.
 cards-webhook-secret-unknown = Das ist kein Signaturgeheimnis. Es beginnt mit whsec_.
 cards-webhook-saved = Das Geheimnis des Webhooks ist gespeichert.
-cards-need-upgrade = Kartenzahlung braucht Protokollversion 3. Bitte die Betreiber um die Aktualisierung.
 cards-connect-at = Dieser Server kann den Schlüssel des Vereins nicht verwahren. Verbinde Stripe unter
 cards-no-vault = Kartenzahlung braucht einen Server, der einen Tresor hat und die Daten des Vereins verwahrt.
 cards-node-lost = Der Server mit dem Stripe-Schlüssel ist weg. Niemand kann mit Karte zahlen und niemand wird gesperrt, bis du wieder einen Schlüssel eingibst oder die Kartenzahlung ausschaltest.

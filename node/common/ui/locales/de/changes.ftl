@@ -40,7 +40,6 @@ change-gets-email = { $name } bekommt dazu eine E-Mail.
 change-gets-no-email = { $name } hat keine E-Mail-Adresse. Bitte sag selbst Bescheid.
 change-from-if-other = Stattdessen ab diesem Tag
 change-by = { $what } (durch { $name })
-change-needs-upgrade = Dafür ist Protokollversion 3 nötig. Bitte die Person, die den Server betreut, um das Upgrade.
 change-do-not-move = Ruhezeiten, geplante Wechsel und Anrechnungen ziehen nicht mit um. Trage sie neu ein für: { $names }.
 price-at-least = mindestens { $price }
 price-with-next = { $price } ({ $amount } ab { $day })

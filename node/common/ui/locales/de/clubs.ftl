@@ -46,9 +46,7 @@ membership-they-can-apply-again = Die Person kann einen neuen Antrag stellen.
 membership-decline = Ablehnen
 membership-decline-application-of = Antrag von { $name } ablehnen?
 membership-take-back-notice = Kündigung zurücknehmen
-membership-membership-ends-with-present = Die Mitgliedschaft endet mit dem laufenden oder dem letzten bezahlten Zeitraum. Offene Rechnungen sind weiterhin zu zahlen.
 membership-end-membership = Mitgliedschaft beenden
-membership-end-membership-of = Mitgliedschaft von { $name } beenden?
 membership-give-notice = Kündigen
 membership-lift-suspension = Aussetzung aufheben
 membership-they-cannot-open-doors = Bis du die Aussetzung aufhebst, kann das Mitglied keine Türen öffnen und nichts von seinem Guthaben kaufen. Die Rechnungen laufen weiter.
@@ -57,7 +55,6 @@ membership-suspend-question = Mitgliedschaft von { $name } aussetzen?
 membership-ban = Ausschließen
 membership-ban-question = { $name } ausschließen?
 membership-membership-ends-today-and = Die Mitgliedschaft endet heute, und die Person kann keinen neuen Antrag stellen.
-membership-they-keep-this-role = Die Person behält diese Rolle, bis du sie änderst: { $offices }.
 membership-they-lose-this-role = Die Person verliert diese Rolle: { $offices }.
 membership-their-fobs-stop-opening =
     { $count ->

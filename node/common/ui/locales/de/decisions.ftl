@@ -1,8 +1,4 @@
 to-do-proposed-by-for = Vorgeschlagen von { $name } für „{ $purpose }“.
-to-do-open-authority = Bis zum Wechsel auf Protokollversion 3 gelten Schlüssel und Einladungen von entlassenen Teammitgliedern weiter, und ein neuer Server kann die Rechte eines entfernten Datenverwahrers erben, indem er dessen Namen annimmt.
-to-do-open-guards = Bis zum Wechsel auf Protokollversion 3 können Mitglieder ein verlorenes Handy nicht sperren, und sie können ein Lastschriftmandat für ein fremdes Konto eintragen.
-to-do-open-reversals = Bis zum Wechsel auf Protokollversion 3 kann eine verschwundene Bitcoin-Zahlung ein anderes Mitglied Geld kosten, und ihre Erstattung kann trotzdem ausgezahlt werden.
-to-do-open-work = Bis zum Wechsel auf Protokollversion 3 kann ein Betreiber oder Mitglied fremde Standorte blockieren und alle Knoten bremsen.
 to-do-proposes-decision = { $name } schlägt einen Beschluss vor
 to-do-all-are-paused = Alle { $part } sind pausiert
 to-do-node-had-another-result = Der Knoten { $node } kam zu einem anderen Ergebnis als die übrigen

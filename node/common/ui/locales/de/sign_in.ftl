@@ -98,7 +98,6 @@ full-rights-ask-operators = Die Betreiber fragen
 full-rights-they-check-that-it = Sie prüfen, ob du es bist. Einen Tag nach ihrer Zustimmung bekommt dieser Browser volle Rechte, und alle deine anderen Geräte und Passkeys funktionieren nicht mehr.
 full-rights-freezes = Die Anfrage sperrt außerdem sofort deine anderen Geräte für Zahlungen.
 full-rights-only-freeze = Vorerst nur sperren
-full-rights-does-not-freeze = Ein verlorenes Handy kann bis zur Zustimmung bezahlen und deine Anfrage abbrechen. Sag deshalb auch sofort dem Vorstand Bescheid.
 full-rights-this-needs-browser-with = Dafür brauchst du einen Browser mit JavaScript.
 full-rights-ask-for-full-rights = Volle Rechte anfordern
 full-rights-there-is-request-from = Es gibt eine Anfrage von einem anderen Gerät. Auf deiner Seite kannst du ihr widersprechen.

@@ -1,7 +1,6 @@
 sso = Single Sign-on
 sso-purpose = Lass Mitglieder sich bei Wiki, Cloud oder Forum anmelden.
 sso-intro = Lass Mitglieder sich bei Wiki, Cloud oder Forum mit ihrem Konto von hier anmelden. Wer den Verein verlässt, wird auch dort ausgesperrt. Das geht mit jeder Anwendung, die OpenID Connect unterstützt.
-sso-needs-upgrade = Dafür ist Protokollversion 3 nötig. Bitte einen Betreiber um das Upgrade.
 sso-set-up-at = Dieser Knoten kann die Daten deiner Mitglieder nicht lesen. Richte Single Sign-on bei einem ein, der es kann:
 sso-needs-address = Single Sign-on braucht einen Knoten, der eine Webadresse und einen Tresor hat und Datenverwahrer des Vereins ist. Ein Betreiber kann die Adresse unter Dieser Server festlegen.
 sso-add = Anwendung hinzufügen

@@ -1,6 +1,5 @@
 storage-boxes = Lagerboxen
 storage-boxes-none = Es gibt noch keine Boxen. Trage die Boxen, Fächer oder Spinde ein, in denen Mitglieder ihre Sachen aufbewahren können.
-storage-boxes-need-upgrade = Lagerboxen brauchen Protokollversion 3. Bitte die Person, die den Server betreibt, dem Upgrade zuzustimmen.
 storage-boxes-search = Box oder Mitglied
 storage-boxes-label = Beschriftung
 storage-boxes-place = Ort

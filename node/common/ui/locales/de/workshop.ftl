@@ -166,7 +166,6 @@ workshop-imported = Importierte Einweisungen: { $count }. Wegen eines Fehlers au
 ## Admin pages
 
 workshop-is-off = Lege fest, wer den Lasercutter oder die Drehbank benutzen darf, nimm Buchungen an und rechne die Nutzung ab. Werkzeuge lassen sich über Schaltsteckdosen schalten, es geht aber auch ohne.
-workshop-needs-upgrade = Die Werkstatt braucht Protokollversion 3. Bitte die Person, die den Server betreibt, dem Upgrade zuzustimmen.
 workshop-switch-workshop-on = Werkstatt einschalten
 workshop-switch-workshop-off = Werkstatt ausschalten
 workshop-no-tools = Es gibt noch keine Werkzeuge. Füge das erste hinzu, zum Beispiel den Lasercutter.

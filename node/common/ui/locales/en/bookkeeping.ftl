@@ -64,7 +64,6 @@ papers-everything = Everything, with receipts (ZIP)
 papers-logo = Logo (PNG or JPEG)
 papers-another-logo = Another logo (PNG or JPEG)
 papers-remove-logo = Remove the logo
-papers-need-upgrade = A logo, an account holder and a tax rate with three decimals need protocol version 3.
 papers-year = Year
 papers-document = Document
 papers-annual-report-and-books = Annual report and books

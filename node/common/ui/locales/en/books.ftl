@@ -2,7 +2,6 @@ menu-books = Books
 books-lines = Income and expenses
 books-settings = Accounts and categories
 books-need-currency = This club counts in sats, so it has no bank accounts to keep books of.
-books-need-upgrade = The whole books need protocol version 3. An operator can upgrade under Decisions.
 books-search = Search the books
 books-no-lines = The books have no lines in { $year }. Upload a bank statement, or add what was paid in cash.
 books-to-do-questions =

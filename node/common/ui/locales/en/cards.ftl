@@ -50,7 +50,6 @@ cards-webhook-secret = Signing secret
 cards-webhook-secret-hint = Stripe shows it next to the webhook. It begins with whsec_.
 cards-webhook-secret-unknown = This is not a signing secret, which begins with whsec_.
 cards-webhook-saved = The webhook's secret is saved.
-cards-need-upgrade = Card payments need protocol version 3. Ask the operators to upgrade.
 cards-connect-at = This server cannot keep the club's key. Connect Stripe at
 cards-no-vault = Card payments need a server that has a vault, and that is one of the club's data custodians.
 cards-node-lost = The server that had the Stripe key is gone. Nobody can pay by card or is locked out until you enter a key again, or switch card payments off.

@@ -40,7 +40,6 @@ change-gets-email = { $name } gets an email about this.
 change-gets-no-email = { $name } has no email address, so please tell them yourself.
 change-from-if-other = From this day instead
 change-by = { $what } (by { $name })
-change-needs-upgrade = This needs protocol version 3. Ask whoever runs the server to upgrade.
 change-do-not-move = Pauses, planned changes and credit from changes do not move. Enter them again for: { $names }.
 price-at-least = at least { $price }
 price-with-next = { $price } ({ $amount } from { $day })

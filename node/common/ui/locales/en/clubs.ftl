@@ -46,9 +46,7 @@ membership-they-can-apply-again = They can apply again.
 membership-decline = Decline
 membership-decline-application-of = Decline the application of { $name }?
 membership-take-back-notice = Take back the notice
-membership-membership-ends-with-present = The membership ends with the present period, or with the last one that is paid. Open invoices stay owed.
 membership-end-membership = End membership
-membership-end-membership-of = End the membership of { $name }?
 membership-give-notice = Give notice
 membership-lift-suspension = Lift the suspension
 membership-they-cannot-open-doors = They cannot open doors or buy from their balance until you lift it. Invoices go on.
@@ -57,7 +55,6 @@ membership-suspend-question = Suspend { $name }?
 membership-ban = Ban
 membership-ban-question = Ban { $name }?
 membership-membership-ends-today-and = The membership ends today, and they cannot apply again.
-membership-they-keep-this-role = They keep this role until you change it: { $offices }.
 membership-they-lose-this-role = They lose this role: { $offices }.
 membership-their-fobs-stop-opening =
     { $count ->

@@ -1,8 +1,4 @@
 to-do-proposed-by-for = Proposed by { $name } for “{ $purpose }”.
-to-do-open-authority = Until you upgrade to protocol version 3, keys and invitations from dismissed staff keep working, and a new server can inherit the rights of a removed data custodian by taking its name.
-to-do-open-guards = Until you upgrade to protocol version 3, members cannot freeze a lost phone, and can record a direct debit mandate for somebody else's account.
-to-do-open-reversals = Until you upgrade to protocol version 3, a bitcoin payment that vanishes can cost another member money, and a refund of it can still be paid out.
-to-do-open-work = Until you upgrade to protocol version 3, one operator or member can block other people's sites, and slow down all nodes.
 to-do-proposes-decision = { $name } proposes a decision
 to-do-all-are-paused = All { $part } are paused
 to-do-node-had-another-result = The node { $node } had another result than the others

@@ -98,7 +98,6 @@ full-rights-ask-operators = Ask the operators
 full-rights-they-check-that-it = They check that it is you. A day after they approve, this browser gets full rights, and all your other devices and passkeys stop working.
 full-rights-freezes = Asking also stops your other devices from spending, at once.
 full-rights-only-freeze = Only freeze them for now
-full-rights-does-not-freeze = A lost phone can spend until they approve, and can cancel your request, so also tell the board at once.
 full-rights-this-needs-browser-with = This needs a browser with scripts.
 full-rights-ask-for-full-rights = Ask for full rights
 full-rights-there-is-request-from = There is a request from another device. You can object to it on your page.

@@ -1,7 +1,6 @@
 sso = Single sign-on
 sso-purpose = Let members sign in to your wiki, cloud or forum.
 sso-intro = Let members sign in to your wiki, cloud or forum with the account that they have here. Whoever leaves the club is locked out there too. It works with any application that supports OpenID Connect.
-sso-needs-upgrade = This needs protocol version 3. Ask an operator to upgrade.
 sso-set-up-at = This node cannot read your members’ details. Set up single sign-on at one that can:
 sso-needs-address = Single sign-on needs a node that has a web address and a vault, and that is one of the club’s data custodians. An operator can set the address under This server.
 sso-add = Add an application

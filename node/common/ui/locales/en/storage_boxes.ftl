@@ -1,6 +1,5 @@
 storage-boxes = Storage boxes
 storage-boxes-none = There are no boxes yet. Add the boxes, shelves or lockers in which members can keep their things.
-storage-boxes-need-upgrade = Storage boxes need protocol version 3. Ask whoever runs the server to approve the upgrade.
 storage-boxes-search = Box or member
 storage-boxes-label = Label
 storage-boxes-place = Place

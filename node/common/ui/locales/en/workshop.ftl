@@ -166,7 +166,6 @@ workshop-imported = Trainings imported: { $count }. Left out because of a mistak
 ## Admin pages
 
 workshop-is-off = Control who may use the laser cutter or the lathe, take bookings, and charge for their use. Tools can be switched through smart plugs, but work without them too.
-workshop-needs-upgrade = The workshop needs protocol version 3. Ask whoever runs the server to approve the upgrade.
 workshop-switch-workshop-on = Switch the workshop on
 workshop-switch-workshop-off = Switch the workshop off
 workshop-no-tools = There are no tools yet. Add the first one, such as the laser cutter.

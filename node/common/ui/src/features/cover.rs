@@ -1,6 +1,5 @@
 //! Describes operators' debts, and how far the wallet covers what the federation owes.
 
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     Cover, MemberId, OperatorDebt, Payout, PayoutFunds, PayoutReply, Sats, SignedSats,
 };
@@ -102,16 +101,6 @@ fn debt_alerts(cover: &Cover) -> Vec<String> {
     gap.into_iter().chain(near_limit).collect()
 }
 
-/// The warning for a federation whose protocol version does not protect it from insiders.
-#[must_use]
-pub fn unprotected(protocol_version: u32) -> String {
-    t!(
-        "cover-on-protocol-version-one",
-        protocol_version = protocol_version,
-        since_version = Change::OperatorDebts.version()
-    )
-}
-
 /// Whose money the recipient at this position gets, and where it came from.
 #[must_use]
 pub fn origin(payout: &Payout, position: usize) -> Option<String> {
@@ -149,7 +138,7 @@ fn unbacked(funds: &PayoutFunds) -> Option<String> {
 #[must_use]
 pub fn change(payout: &Payout) -> String {
     payout.cover.as_ref().map_or_else(
-        || t!("cover-not-known-before-protocol"),
+        || t!("cover-not-recorded"),
         |it| {
             t!(
                 "cover-before-after",

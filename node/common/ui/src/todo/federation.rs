@@ -1,7 +1,6 @@
 //! What waits for a signature or a decision, and what is wrong with the federation's services.
 
 use dctrl_proto::{
-    protocol_version::Change,
     site::Permission,
     v1::{CallerReply, MemberId, Payout, PayoutState, Status, bus_body::Event},
 };
@@ -63,35 +62,15 @@ pub(super) async fn list<S: Source>(
                 .genesis()
                 .and_then(|genesis| copayers(records, genesis)),
         );
-        all.extend(match source.cover().await? {
-            Some(it) => Vec::from_iter(cover::alerts(&it).into_iter().map(|what| {
-                Todo::new(what, "")
-                    .at("/desk/bitcoin", t!("to-do-review"))
-                    .by("dctrl debts list")
-            })),
-            None => vec![Todo::new(cover::unprotected(status.rules), "").by("dctrl nodes upgrade")],
-        });
+        let alerts = cover::alerts(&source.cover().await?);
+        all.extend(alerts.into_iter().map(|what| {
+            Todo::new(what, "")
+                .at("/desk/bitcoin", t!("to-do-review"))
+                .by("dctrl debts list")
+        }));
     }
-    all.extend(open_faults(status).filter(|_| is_officer));
     all.extend(records.iter().flat_map(|event| services(event, person)));
     Ok(all)
-}
-
-/// The faults that the federation keeps until it upgrades to protocol version 3.
-fn open_faults(status: &Status) -> impl Iterator<Item = Todo> {
-    let has_wallet = !status.network.is_empty();
-    let faults = [
-        (Change::AuthorityEnds, t!("to-do-open-authority")),
-        (Change::SpendingFreeze, t!("to-do-open-guards")),
-        (Change::Reversals, t!("to-do-open-reversals")),
-        (Change::BoundedWork, t!("to-do-open-work")),
-    ];
-    faults
-        .into_iter()
-        .filter(move |(change, _)| {
-            !change.is_in(status.rules) && (has_wallet || *change != Change::Reversals)
-        })
-        .map(|(_, fault)| Todo::new(fault, "").by("dctrl nodes upgrade"))
 }
 
 /// Too few copayers are left to pay anything out.
@@ -216,26 +195,5 @@ fn services(event: &Event, person: &Person<'_>) -> Vec<Todo> {
                 .by("dctrl federation faults"),
         ],
         _ => Vec::new(),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_older_protocol_version_is_told_its_open_faults() {
-        let told = |(rules, network): (u32, &str)| {
-            open_faults(&Status {
-                rules,
-                network: network.to_owned(),
-                ..Status::default()
-            })
-            .count()
-        };
-        assert_eq!(
-            [(2, "regtest"), (2, ""), (3, "regtest")].map(told),
-            [4, 3, 0]
-        );
     }
 }

@@ -54,17 +54,6 @@ pub(super) fn last_day(
     today: Day,
     follows: bool,
 ) -> Result<Day, String> {
-    let accounts = &statement.accounts;
-    if !club.bank_account.is_empty()
-        && !accounts.is_empty()
-        && !accounts.iter().any(|it| is_own(club, it))
-    {
-        return Err(t!(
-            "transfers-this-statement-is-of",
-            other = accounts.join(", "),
-            own = club.bank_account
-        ));
-    }
     if let Some(why) = &statement.incomplete {
         return Err(why.clone());
     }

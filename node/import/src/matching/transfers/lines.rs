@@ -61,15 +61,6 @@ pub struct Books {
 }
 
 impl Books {
-    /// Those of a club that has none yet.
-    #[must_use]
-    pub fn usual() -> Self {
-        Self {
-            settings: books::completed(BookSettings::default()),
-            ..Self::default()
-        }
-    }
-
     /// Reads what is needed to import a statement.
     ///
     /// # Errors
@@ -338,7 +329,7 @@ impl Matcher<'_> {
         (rows, cases)
     }
 
-    /// Works out what booking a statement does, from protocol version 3 on. `account` is the id or
+    /// Works out what booking a statement does. `account` is the id or
     /// name of the account that it is of, or empty to go by what it says.
     ///
     /// # Errors

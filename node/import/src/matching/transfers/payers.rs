@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_proto::calendar::Day;
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{DebitItem, DirectDebit, MemberId, MembershipView, PersonalDetails};
 
 use super::mentions::Mentions;
@@ -265,9 +264,6 @@ impl<'m> Payers<'m> {
         }
         if !self.matcher.has_accounts && it.shares.iter().any(|share| share.to_balance) {
             return Err(t!("transfers-club-keeps-no-balances"));
-        }
-        if !it.others.is_empty() && !Change::WholeBooks.is_in(self.matcher.protocol_version) {
-            return Err(t!("books-need-upgrade"));
         }
         for share in &mut it.shares {
             share.member_id = self.meant(&share.member_id)?;

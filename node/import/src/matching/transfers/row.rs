@@ -5,8 +5,7 @@ use std::collections::BTreeMap;
 use dctrl_proto::account::AMOUNT_MAX;
 use dctrl_proto::bank::{CHARGED_FEE_MAX, PARTS_MAX};
 use dctrl_proto::calendar::Day;
-use dctrl_proto::protocol_version::Change;
-use dctrl_proto::v1::{BankBook, BankBooking, BankPart, Club, DebitItem, DuesTransfer, MemberId};
+use dctrl_proto::v1::{BankBooking, BankPart, Club, DebitItem, MemberId};
 use dctrl_ui::{
     features::{dues, report},
     format::{date, money},
@@ -17,7 +16,7 @@ use dctrl_ui::{
 use super::dues::Dues;
 use super::payers::{Candidate, Evidence};
 use super::recorded::{self, Earlier, Recorded};
-use super::{Matcher, Row, Share, Step};
+use super::{Matcher, Row, Share};
 use crate::bank::Transfer;
 use crate::matching::{Effect, Outcome};
 
@@ -78,6 +77,7 @@ impl Row {
             is_kept: false,
             suggestion: None,
             debit: None,
+            booking: None,
         }
     }
 }
@@ -117,11 +117,8 @@ impl Booker<'_> {
             self.booking(it)
         };
         let is_kept = matches!(decided, Err(Skipped::Recorded(_)));
-        let (result, step) = match decided {
-            Ok(booking) => (
-                (Effect::Pay, self.apply(transfer, &booking)),
-                Some(self.step(booking)),
-            ),
+        let (result, booking) = match decided {
+            Ok(booking) => ((Effect::Pay, self.apply(&booking)), Some(booking)),
             Err(Skipped::Why(effect, why)) => ((effect, why), None),
             Err(Skipped::Recorded(name)) => (
                 (
@@ -136,7 +133,7 @@ impl Booker<'_> {
             _ => MemberId::NONE,
         };
         Row {
-            step,
+            booking,
             is_kept,
             debit: it.debit.map(|debit| debit.number),
             ..Row::new(self.matcher.club, transfer, result, member_id)
@@ -153,11 +150,6 @@ impl Booker<'_> {
             Effect::Nothing,
             || t!("bank-not-dues"),
         )?;
-        let is_foreign =
-            !transfer.currency.is_empty() && transfer.currency != self.matcher.club.currency;
-        require(!is_foreign, Effect::Unclear, || {
-            t!("transfers-it-is-in-record", currency = transfer.currency)
-        })?;
         let parts = self.parts(it);
         match self
             .recorded
@@ -305,10 +297,7 @@ impl Booker<'_> {
             member_id: share.member_id.clone(),
             amount: share.amount.or_else(|| amounts.next()).unwrap_or_default(),
             to_balance: share.to_balance,
-            invoice_id: it
-                .returned_invoice(share)
-                .filter(|_| Change::BankBookings.is_in(self.matcher.protocol_version))
-                .unwrap_or_default(),
+            invoice_id: it.returned_invoice(share).unwrap_or_default(),
         };
         Ok(it.shares.iter().map(part).collect())
     }
@@ -337,18 +326,8 @@ impl Booker<'_> {
 
     /// Says what the ledger would refuse.
     fn require_accepted(&self, it: &BankBooking) -> Result<(), String> {
-        let Matcher {
-            club,
-            protocol_version,
-            now_ms,
-            ..
-        } = self.matcher;
-        if !Change::BankBookings.is_in(*protocol_version) && (it.parts.len() > 1 || it.charge_fee) {
-            return Err(t!("transfers-splitting-transfer-and-charging"));
-        }
-        if Change::BankBookings.is_in(*protocol_version)
-            && it.booked_on > club.latest_booking_day(*now_ms).to_string()
-        {
+        let Matcher { club, now_ms, .. } = self.matcher;
+        if it.booked_on > club.latest_booking_day(*now_ms).to_string() {
             return Err(t!("transfers-its-day-has-not"));
         }
         let is_amount = |part: &BankPart| (1..=AMOUNT_MAX).contains(&part.amount);
@@ -392,7 +371,7 @@ impl Booker<'_> {
     }
 
     /// Lets later transfers see what this one has done, and says what that is.
-    fn apply(&mut self, transfer: &Transfer, it: &BankBooking) -> String {
+    fn apply(&mut self, it: &BankBooking) -> String {
         let (club, mut said) = (self.matcher.club, Vec::new());
         for part in &it.parts {
             let (amount, dues) = (
@@ -421,14 +400,6 @@ impl Booker<'_> {
         if said.len() > PARTS_NAMED_MAX {
             said = vec![t!("transfers-for-members", count = said.len())];
         }
-        let rest = (transfer.amount.unsigned_abs() + transfer.fee)
-            .saturating_sub(it.total().unsigned_abs() + it.fee);
-        if rest > 0 && !Change::WholeBooks.is_in(self.matcher.protocol_version) {
-            said.push(t!(
-                "transfers-other-are-not-booked",
-                amount = self.money(rest)
-            ));
-        }
         if it.fee > 0 {
             let fee = self.money(it.fee);
             said.push(if it.charge_fee {
@@ -438,24 +409,5 @@ impl Booker<'_> {
             });
         }
         said.join("; ")
-    }
-
-    fn step(&self, booking: BankBooking) -> Step {
-        if Change::BankBookings.is_in(self.matcher.protocol_version) {
-            return Step::Book(BankBook {
-                site_id: self.matcher.club.site_id.clone(),
-                booking: Some(booking),
-            });
-        }
-        let BankPart {
-            member_id, amount, ..
-        } = booking.parts.into_iter().next().unwrap_or_default();
-        Step::Record(DuesTransfer {
-            member_id,
-            amount,
-            id: booking.id,
-            returned: booking.returned,
-            in_cash: false,
-        })
     }
 }

@@ -14,11 +14,8 @@ fn one_transfer_counts_once_however_two_files_write_it() {
         transfer(1, 2000, "MUELLER JOERG", ""),
         with_reference,
     ];
-    for (version, first, second) in [1, 2]
-        .into_iter()
-        .flat_map(|version| (0..16).map(move |at| (version, at / 4, at % 4)))
-    {
-        let mut lab = Lab { version, ..lab() };
+    for (first, second) in (0..16).map(|at| (at / 4, at % 4)) {
+        let mut lab = lab();
         says(lab.import(&forms[first..=first], ""), &["Pay"]);
         says(
             lab.import(&forms[second..=second], ""),
@@ -48,7 +45,7 @@ fn what_was_assigned_by_hand_is_recognised_in_another_file() {
     );
     says(
         lab.import(&[transfer(1, -5, "Bank", ""), from_a(3, "Herr M")], ""),
-        &["Nothing", "Unclear…booked already"],
+        &["Unclear…went out", "Unclear…booked already"],
     );
     says(lab.import(&[from_a(3, "Herr M")], ""), &["Pay"]);
 }

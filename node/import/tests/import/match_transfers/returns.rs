@@ -20,20 +20,15 @@ fn debited() -> Lab {
 
 #[test]
 fn a_return_that_names_its_debit_opens_that_invoice_and_not_the_newest() {
-    for (text, version, named, paid_next) in [
+    for (text, named, paid_next) in [
         (
             "EREF+RF4700000002-0001-7 Widerspruch",
-            2,
             "b.0001",
             "Pay: b.0001",
         ),
-        ("RF4700000002", 2, "", "Pay: b.0002"),
-        ("EREF+RF4700000002-0001-7 Widerspruch", 1, "", "Pay: b.0002"),
+        ("RF4700000002", "", "Pay: b.0002"),
     ] {
-        let mut lab = Lab {
-            version,
-            ..debited()
-        };
+        let mut lab = debited();
         let transfers = [
             transfer(1, 4000, "", "RF4700000002"),
             Transfer {

@@ -12,6 +12,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
+use dctrl_proto::protocol_version::NEWEST;
+
 /// The tables, each with the first version that it applies to.
 const VERSIONS: [(u32, &str); 2] = [
     (0, include_str!("version-3.txt")),
@@ -123,8 +125,13 @@ impl Schema {
 
 /// The words of each line, with the version that added it.
 fn lines() -> impl Iterator<Item = (u32, Vec<&'static str>)> {
-    VERSIONS.into_iter().flat_map(|(version, text)| {
-        text.lines()
-            .map(move |line| (version, line.split(' ').collect()))
-    })
+    // Unit tests need a later field even while the newest table is empty.
+    let for_tests = cfg!(test).then_some((NEWEST, "TimeTick 14 later uint32"));
+    VERSIONS
+        .into_iter()
+        .chain(for_tests)
+        .flat_map(|(version, text)| {
+            text.lines()
+                .map(move |line| (version, line.split(' ').collect()))
+        })
 }

@@ -16,12 +16,10 @@ use crate::{admin::parts, club::books::decision::Fields};
 const UNCLEAR_MAX: usize = 200;
 const OTHERS_MAX: usize = 500;
 
-/// A row's line. Before protocol version 3, it only stands for the transfer.
+/// A row's line, or one with the transfer's amount if the books will not keep it.
 fn line(row: &Row) -> BookLine {
     row.line.clone().unwrap_or_else(|| BookLine {
         amount: row.transfer.amount,
-        is_return: row.transfer.is_return,
-        original_amount: row.transfer.original.unwrap_or(0),
         ..BookLine::default()
     })
 }
@@ -30,7 +28,7 @@ fn decision(fields: &Fields<'_>, row: &Row) -> Markup {
     let (number, line) = (row.outcome.line, &line(row));
     let whole = fields.whole(number, line, &t!("books-decide-later"));
     html! {
-        @if fields.has_lines() && (row.line.is_none() || line.amount == 0) {
+        @if row.line.is_none() || line.amount == 0 {
             // It gets no line, or its amount has to be converted on the line's own page.
             @if row.line.is_some() { (t!("books-decide-later")) }
         } @else if row.suggestion.is_some() {
@@ -124,7 +122,7 @@ pub(super) fn render(matched: &Matched<'_>) -> Markup {
         div class="stack" {
             @if unclear.0 > 0 {
                 (parts::card(&t!("bank-need-decision", count = unclear.0), &html! {}, &html! {
-                    small { @if fields.has_lines() { (t!("bank-what-you-leave-stays")) } @else { (t!("bank-what-you-skip-is")) } }
+                    small { (t!("bank-what-you-leave-stays")) }
                     (unclear.1)
                 }))
             }

@@ -2,7 +2,6 @@
 
 use axum::{extract::Path, response::Response};
 use dctrl_proto::{
-    protocol_version::Change,
     site::Permission,
     v1::{
         BooksList, Club, ExpenseClaim, ExpenseDecide, ExpenseState, ExpenseSubmit, ExpenseWithdraw,
@@ -52,11 +51,7 @@ async fn own_club(user: &CurrentUser) -> Result<Option<Club>, Refusal> {
         .iter()
         .flat_map(|it| &it.membership)
         .any(|it| it.standing().runs());
-    let club = reply.club.filter(|club| runs && !club.currency.is_empty());
-    Ok(match club {
-        Some(_) if !Change::WholeBooks.is_in(user.site().status().await?.rules) => None,
-        club => club,
-    })
+    Ok(reply.club.filter(|club| runs && !club.currency.is_empty()))
 }
 
 async fn require_club(user: &CurrentUser) -> Result<Club, Refusal> {

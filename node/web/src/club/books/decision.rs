@@ -8,7 +8,6 @@ use dctrl_import::matching::{
 };
 use dctrl_proto::{
     books::CASH,
-    protocol_version::Change,
     v1::{BookLine, ExpenseState},
 };
 use dctrl_ui::{components::form, features::books, features::dues, format::date};
@@ -109,10 +108,6 @@ pub(in crate::club) struct Fields<'a> {
 }
 
 impl Fields<'_> {
-    pub(in crate::club) fn has_lines(&self) -> bool {
-        Change::WholeBooks.is_in(self.matcher.protocol_version)
-    }
-
     /// The names that the fields for members suggest. A page needs them once.
     pub(in crate::club) fn members(&self) -> Markup {
         // Somebody who has left can still pay, or have a debit returned.
@@ -155,10 +150,7 @@ impl Fields<'_> {
                 },
             ));
         }
-        all.extend(
-            self.has_lines()
-                .then(|| option("@donation", t!("books-donation"))),
-        );
+        all.push(option("@donation", t!("books-donation")));
         let debits = self
             .matcher
             .debits
@@ -208,22 +200,17 @@ impl Fields<'_> {
     fn groups(&self, line: &BookLine) -> Vec<(String, Options)> {
         let (is_incoming, is_cash) = (line.amount >= 0, line.account_id == CASH);
         let mut all = vec![(t!("menu-members"), self.of_members(is_incoming, is_cash))];
-        let others = if !self.has_lines() {
-            vec![(OPEN, t!("bank-not-dues"))]
-        } else {
-            all.extend([is_incoming, !is_incoming].map(|is_income| self.categories(is_income)));
-            let mut others = vec![
-                ("@transfer", t!("books-transfer")),
-                ("@cash", t!("books-cash-transfer")),
-                ("@recorded", t!("books-recorded")),
-                ("@duplicate", t!("books-duplicate")),
-            ];
-            if is_cash {
-                others = vec![("@opening", t!("account-opening-balance"))];
-            }
-            others.extend((!line.is_open()).then(|| (OPEN, t!("books-open-question"))));
-            others
-        };
+        all.extend([is_incoming, !is_incoming].map(|is_income| self.categories(is_income)));
+        let mut others = vec![
+            ("@transfer", t!("books-transfer")),
+            ("@cash", t!("books-cash-transfer")),
+            ("@recorded", t!("books-recorded")),
+            ("@duplicate", t!("books-duplicate")),
+        ];
+        if is_cash {
+            others = vec![("@opening", t!("account-opening-balance"))];
+        }
+        others.extend((!line.is_open()).then(|| (OPEN, t!("books-open-question"))));
         let others = others
             .into_iter()
             .map(|(code, words)| (code.to_owned(), words));
@@ -257,13 +244,12 @@ impl Fields<'_> {
 
     /// The fields that divide it, or that say what became of a returned debit's fee.
     pub(in crate::club) fn division(&self, number: usize, line: &BookLine) -> Markup {
-        let can_split = Change::BankBookings.is_in(self.matcher.protocol_version);
         let amount = |label: String, key: &str| form::amount(&label, &format!("{AMOUNT}{key}"), "");
         html! {
             @if line.is_return && line.amount < 0 {
                 @if line.original_amount == 0 { (amount(t!("bank-amount-without-fee-if"), &number.to_string())) }
-                @if can_split { (form::switch(&t!("bank-charge-them-fee"), &format!("{FEE}{number}"), false)) }
-            } @else if can_split {
+                (form::switch(&t!("bank-charge-them-fee"), &format!("{FEE}{number}"), false))
+            } @else {
                 details {
                     summary { (t!("bank-split-it")) }
                     (amount(t!("books-first-part"), &number.to_string()))

@@ -71,7 +71,7 @@ impl<'a> Decider<'a> {
         let debits = admin.bank_overview(site_id.clone()).await?.debits;
         Ok(Self {
             books,
-            matcher: admin.matcher_without_members(debits).await?,
+            matcher: admin.matcher_without_members(debits)?,
             known: transfers::Books::without_lines::<CurrentUser>(admin, site_id).await?,
         })
     }

@@ -111,7 +111,7 @@ async fn card(admin: &Admin, person: &Person) -> Result<Markup, Refusal> {
         .membership
         .iter()
         .any(|it| it.site_id == admin.site_id && !it.is_merged());
-    if !is_ours || !admin.can(Permission::Read) || !admin.keeps_books().await? {
+    if !is_ours || !admin.can(Permission::Read) || !admin.keeps_books() {
         return Ok(html! {});
     }
     let (books, id) = (&Books::of(admin).await?, &person.id);

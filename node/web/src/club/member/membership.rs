@@ -93,7 +93,7 @@ pub(super) async fn card(admin: &Admin, profile: &Profile) -> Result<Markup, Ref
 }
 
 async fn terms_form(admin: &Admin, profile: &Profile, one: &Membership) -> Result<Markup, Refusal> {
-    if one.standing().runs() && profile.has_dated_changes() {
+    if one.standing().runs() {
         return Ok(
             html! { (link(one, &t!("common-change-plan"), "plan")) (link(one, &t!("change-pause"), "pause")) },
         );
@@ -115,13 +115,6 @@ async fn terms_form(admin: &Admin, profile: &Profile, one: &Membership) -> Resul
             &t!("membership-accept", name = name),
             &t!("membership-accept-label"),
         ),
-        status if status.runs() => form
-            .note(t!("common-change-holds-from-next-invoice"))
-            .dialog(
-                &t!("common-change-plan"),
-                &t!("membership-plan-of", name = name),
-                &t!("common-save"),
-            ),
         _ => form.main().dialog(
             &t!("membership-start-membership"),
             &t!("membership-plan-of", name = name),
@@ -177,10 +170,10 @@ fn steps(admin: &Admin, profile: &Profile, one: &Membership) -> Markup {
         admin.form::<MembershipEnd>(json!({"member_id": id, "ban": ban, "withdraw": withdraw}))
     };
 
-    let (runs, is_dated) = (one.standing().runs(), profile.has_dated_changes());
+    let runs = one.standing().runs();
     let urgent = html! {
         @if one.standing() == Standing::Applied {
-            @if is_dated && !one.is_waiting { (admin.form::<MembershipWait>(json!({"member_id": id})).inline(&t!("action-membership-wait"))) }
+            @if !one.is_waiting { (admin.form::<MembershipWait>(json!({"member_id": id})).inline(&t!("action-membership-wait"))) }
             (end(false, false).grave(t!("membership-they-can-apply-again")).dialog(&t!("membership-decline"), &t!("membership-decline-application-of", name = name), &t!("membership-decline")))
         }
         @if runs && one.club_notice { (end(false, true).inline(&t!("membership-take-back-notice"))) }
@@ -188,11 +181,8 @@ fn steps(admin: &Admin, profile: &Profile, one: &Membership) -> Markup {
         @if one.next_change.is_some() { (link(one, &t!("change-keep-plan"), "keep-plan?check=yes")) }
     };
     let rare = html! {
-        @if runs && is_dated {
+        @if runs {
             (changes(admin, profile, one)) (link(one, &t!("membership-end-membership"), "end"))
-        } @else if runs && !one.club_notice {
-            (end(false, false).grave(t!("membership-membership-ends-with-present"))
-                .dialog(&t!("membership-end-membership"), &t!("membership-end-membership-of", name = name), &t!("membership-give-notice")))
         }
         @if one.standing() != Standing::Banned {
             (end(true, false).grave(ban_consequences(admin, profile)).dialog(&t!("membership-ban"), &t!("membership-ban-question", name = name), &t!("membership-ban")))
@@ -207,10 +197,7 @@ fn ban_consequences(admin: &Admin, profile: &Profile) -> String {
         vec![t!("membership-membership-ends-today-and")],
     );
     if !offices.is_empty() {
-        all.push(match profile.protocol_version {
-            ..2 => t!("membership-they-keep-this-role", offices = offices),
-            _ => t!("membership-they-lose-this-role", offices = offices),
-        });
+        all.push(t!("membership-they-lose-this-role", offices = offices));
     }
     let count = profile.fobs.iter().filter(|fob| !fob.revoked).count();
     if count > 0 {

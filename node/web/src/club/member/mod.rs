@@ -11,7 +11,6 @@ use std::collections::BTreeSet;
 
 use axum::{extract::Path, response::Response};
 use dctrl_proto::{
-    protocol_version::Change,
     site::{Permission, is_admin_role},
     v1::{
         Fob, GetTabRequest, ListFobsRequest, Member, MemberId, MembershipReply, MembershipView,
@@ -48,7 +47,6 @@ pub(crate) struct Profile {
     member: Member,
     tab: TabView,
     rates: Vec<Rate>,
-    protocol_version: u32,
     pub(crate) fobs: Vec<Fob>,
     /// The names of everybody whom their membership and invoices name.
     pub(crate) names: Names,
@@ -71,10 +69,6 @@ fn named(id: &MemberId, reply: &MembershipReply, people: &People) -> BTreeSet<Me
 }
 
 impl Profile {
-    fn has_dated_changes(&self) -> bool {
-        Change::DatedChanges.is_in(self.protocol_version)
-    }
-
     async fn load(admin: &mut Admin, id: MemberId) -> Result<Self, Refusal> {
         let reply = admin.membership(&id, true).await;
         let club = reply.iter().flat_map(|it| &it.club).next();
@@ -130,7 +124,6 @@ impl Profile {
                 .tab
                 .unwrap_or_default(),
             rates: status.rates,
-            protocol_version: status.rules,
             fobs: or_empty(admin.call(fobs, |api, it| api.list_fobs(it)).await)?.fobs,
             names,
         })
@@ -186,7 +179,7 @@ async fn notices(admin: &Admin, profile: &Profile) -> Result<Markup, Refusal> {
     Ok(html! {
         @if one.is_merged() {
             p class="note" { a href={"/desk/members/" (one.into_member_id)} { (t!("merge-was-merged")) } }
-        } @else if manages && profile.has_dated_changes() && one.number > 0 {
+        } @else if manages && one.number > 0 {
             (merge::warnings(person, &*admin.people().await?))
         }
         @if !one.erasure_asked_on.is_empty() {
@@ -213,19 +206,9 @@ fn erase(admin: &Admin, person: &Person) -> Markup {
         .titled()
 }
 
-fn details(
-    admin: &Admin,
-    Profile {
-        person,
-        reply,
-        protocol_version,
-        ..
-    }: &Profile,
-) -> Markup {
+fn details(admin: &Admin, Profile { person, reply, .. }: &Profile) -> Markup {
     let (view, name) = (&person.view, &person.name);
-    let assists = Change::StaffAssist.is_in(*protocol_version)
-        && admin.can(Permission::Resolve)
-        && person.offices().is_empty();
+    let assists = admin.can(Permission::Resolve) && person.offices().is_empty();
     let may_edit = (assists || admin.can(Permission::People))
         && view.withheld.is_empty()
         && !reply.keepers.is_empty();

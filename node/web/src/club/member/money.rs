@@ -1,7 +1,6 @@
 //! The cards about a member's invoices, balance and history.
 
 use dctrl_proto::{
-    protocol_version::Change,
     site::Permission,
     v1::{DuesDecide, DuesInvoice, DuesTransfer, Refusal, Sats, TabCash, TabLimit},
 };
@@ -40,15 +39,7 @@ pub(in crate::club) fn folded(table: &Table, shown: usize, otherwise: &str) -> M
     }
 }
 
-pub(super) fn invoices(
-    admin: &Admin,
-    Profile {
-        person,
-        reply,
-        protocol_version,
-        ..
-    }: &Profile,
-) -> Markup {
+pub(super) fn invoices(admin: &Admin, Profile { person, reply, .. }: &Profile) -> Markup {
     let mut table = Table::new(&[
         t!("common-period"),
         parts::right(&t!("common-amount")),
@@ -87,14 +78,12 @@ pub(super) fn invoices(
     let credit = person.view.membership.as_ref().map(|one| one.credit_amount);
     let id = format!("cash-{}", forms::version(&(&person.id, steps, credit)));
     let amount = Some(person.owes()).filter(|owes| *owes > 0);
-    let in_cash = Change::BankBookings.is_in(*protocol_version);
-    let fields = &["amount", "returned", "in_cash"][..2 + usize::from(in_cash)];
     let record = admin.form::<DuesTransfer>(
-        json!({"member_id": person.id, "id": id, "amount": amount, "in_cash": in_cash}),
+        json!({"member_id": person.id, "id": id, "amount": amount, "in_cash": true}),
     );
     let record = record
         .note(t!("money-for-dues-that-were"))
-        .fields(fields, &admin.choices());
+        .fields(&["amount", "returned", "in_cash"], &admin.choices());
     let record = if person.owes() > 0 && person.status().runs() {
         record.main()
     } else {

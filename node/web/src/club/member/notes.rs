@@ -14,10 +14,7 @@ use crate::{
 register! { member_history(5, |admin, profile| Box::pin(changes(admin, profile))); }
 
 pub(super) fn card(admin: &Admin, profile: &Profile) -> Markup {
-    if !admin.can(Permission::Resolve)
-        || !profile.has_dated_changes()
-        || profile.reply.club.is_none()
-    {
+    if !admin.can(Permission::Resolve) || profile.reply.club.is_none() {
         return html! {};
     }
     let add = admin

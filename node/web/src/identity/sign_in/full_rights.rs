@@ -25,7 +25,7 @@ use crate::{
         posted_form::require_same_origin,
         response::redirect,
     },
-    identity::{freeze, recovery},
+    identity::recovery,
 };
 
 pub(crate) const PATH: &str = "/sign-in/full-rights";
@@ -49,7 +49,7 @@ async fn page(State(app): State<Arc<AppState>>, mut request: Parts) -> Result<Re
             @match recovery::of(&user).await?.first() {
                 Some(open) if own_key.is_none() => div data-anonymous { (status(&user, open, None).await?) },
                 Some(open) => (status(&user, open, own_key).await?),
-                None => (ask(&user, freeze::is_available(&user).await?)),
+                None => (ask(&user)),
             }
             div class="acts" { a class="act third" href="/me" { (t!("application-go-to-my-page")) } }
         }
@@ -57,7 +57,7 @@ async fn page(State(app): State<Arc<AppState>>, mut request: Parts) -> Result<Re
     Ok(app.site.page_with_key(&title, &main))
 }
 
-fn ask(user: &CurrentUser, freezes: bool) -> Markup {
+fn ask(user: &CurrentUser) -> Markup {
     html! {
         @if user.site().can_use_passkeys() && super::super::keys::has_passkey(&user.member) {
             section { h2 { (t!("full-rights-with-your-passkey-at")) } (passkey_button("/me/account", "act")) }
@@ -66,11 +66,7 @@ fn ask(user: &CurrentUser, freezes: bool) -> Markup {
         section {
             h2 { (t!("full-rights-ask-operators")) }
             p { (t!("full-rights-they-check-that-it")) }
-            @if freezes {
-                p { (t!("full-rights-freezes")) " " a href="/me/account#freeze" { (t!("full-rights-only-freeze")) } }
-            } @else {
-                p { (t!("full-rights-does-not-freeze")) }
-            }
+            p { (t!("full-rights-freezes")) " " a href="/me/account#freeze" { (t!("full-rights-only-freeze")) } }
             noscript { p { (t!("full-rights-this-needs-browser-with")) } }
             form class="acts needs-script" data-sign-in=(user.member.id) {
                 (form::hidden(form::THEN, PATH))

@@ -154,12 +154,12 @@ pub(crate) fn code_field(label: &str, name: &str) -> Markup {
     html! { label { (label) input name=(name) autocomplete="one-time-code" spellcheck="false" required; } }
 }
 
-/// Released versions call the field `member_id`, and it takes one of those too.
+/// The field for an email address. It also takes a member id.
 fn address_field(typed: &str) -> Markup {
     html! {
         label {
             (t!("sign-in-email-address-or-member"))
-            input name="member_id" value=(typed) inputmode="email" autocomplete="username" autocapitalize="none"
+            input name="address" value=(typed) inputmode="email" autocomplete="username" autocapitalize="none"
                 spellcheck="false" required;
         }
     }
@@ -228,7 +228,7 @@ async fn password(
     Extension(client): Extension<Client>,
     posted: PostedForm,
 ) -> Response {
-    let (id, password) = (posted.secret("member_id"), posted.secret("password"));
+    let (id, password) = (posted.secret("address"), posted.secret("password"));
     let then = posted.text(form::THEN);
     match app
         .hashing(client, move |it| {
@@ -243,7 +243,7 @@ async fn password(
             then,
             None,
         ),
-        Err(refusal) => password_page(&app.site, posted.text("member_id"), then, Some(&refusal)),
+        Err(refusal) => password_page(&app.site, posted.text("address"), then, Some(&refusal)),
     }
 }
 

@@ -142,7 +142,6 @@ async fn with_passkey(
         .assertion()
         .filter(|it| is_our_origin(it, url, host.unwrap_or_default()));
     sign_in.origin = assertion.ok_or_else(passkey::unknown)?.origin;
-    // Before protocol version 3, the ledger would hand over somebody else's receipts with the key.
     require_unused(&app.site, &sign_in.key, &sign_in.member_id).await?;
     json::answer(app.site.submit_as_node(&sign_in).await)
 }

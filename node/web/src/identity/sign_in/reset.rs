@@ -49,7 +49,7 @@ async fn forgot(
         }
     };
     let response = page(&app.site, &t!("application-check-your-email"), None, &main);
-    let id = posted.secret("member_id");
+    let id = posted.secret("address");
     tokio::spawn(Language::current().scope(async move {
         if let Err(refusal) = app.hashing(client, move |it| it.forgot(id.expose())).await {
             tracing::debug!(%refusal, "no link was mailed");

@@ -9,7 +9,7 @@ fn a_member_who_takes_anothers_email_address_cannot_pass_it_on() {
     let ((mut carla, _), mailbox) = (app.with_carla(&federation), federation.mailbox());
     federation
         .operator()
-        .cli("members enrol alpha alice --plan full --mail alice@example.org");
+        .cli("members enrol alpha alice --plan full --email alice@example.org");
     let mut alice = federation.user("alice").browser();
     let ask = |alice: &mut Browser, address: &str| {
         alice
@@ -62,7 +62,7 @@ fn a_wrong_sign_in_link_confirms_nothing_and_the_real_owner_still_can() {
     let app = App::add(&federation, &receiver, &[]);
     federation
         .operator()
-        .cli("members enrol alpha alice --plan full --mail alice@example.org");
+        .cli("members enrol alpha alice --plan full --email alice@example.org");
     let mut alice = federation.user("alice").browser();
     alice
         .open("/me/details")

@@ -61,7 +61,7 @@ fn email(name: &str) -> String {
 
 /// Enrols somebody. `id` has their member id, if they have one.
 async fn enrol(federation: &Federation, id: &[&str], name: &str, plan: &str) -> Result<()> {
-    let details = ["--plan", plan, "--name", name, "--mail", &email(name)];
+    let details = ["--plan", plan, "--name", name, "--email", &email(name)];
     federation
         .cli()
         .json(&[&["members", "enrol", "fablab"], id, &details].concat())

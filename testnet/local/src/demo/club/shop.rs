@@ -73,7 +73,7 @@ pub(super) async fn month(federation: &Federation, number: usize) -> Result<()> 
         )
         .await?;
         let buy = format!(
-            "vend buy --machine {MACHINE} --slot A{slot} --tab {buyer} --key keys/{buyer}.key"
+            "sale buy --machine {MACHINE} --slot A{slot} --tab {buyer} --key keys/{buyer}.key"
         );
         // The machine may not be online yet.
         let bought = until(LIMIT, "a sale", async || {
@@ -81,7 +81,7 @@ pub(super) async fn month(federation: &Federation, number: usize) -> Result<()> 
         })
         .await?;
         let show = format!(
-            "vend show {}",
+            "sale show {}",
             bought["receipt"]["subject"].as_str().unwrap_or_default()
         );
         until(LIMIT, "the drink", async || {
@@ -100,7 +100,7 @@ pub(super) async fn month(federation: &Federation, number: usize) -> Result<()> 
 
 /// A guest pays in bitcoin, so that the wallet is not empty.
 pub(super) async fn today(federation: &Federation) -> Result<()> {
-    let quote = format!("vend quote --machine {MACHINE} --slot A2");
+    let quote = format!("sale quote --machine {MACHINE} --slot A2");
     let quote = until(LIMIT, "a quote", async || {
         federation.cli().line(&quote).await.map(Some)
     })

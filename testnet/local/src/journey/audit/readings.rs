@@ -10,7 +10,7 @@ const FRIDGE: &str = "[[sensor]]\nname = 'fridge'\nunit = 'C'\nabove = 8\n";
 
 /// Returns the reading that was proven.
 pub(super) async fn go(federation: &mut Federation) -> Result<Value> {
-    let create = "chains create Hall --site alpha --nodes charlie,delta --anchor-every 1s";
+    let create = "side-chains create Hall --site alpha --nodes charlie,delta --anchor-every 1s";
     run(federation, &[create]).await?;
     for (line, why) in [
         (create.to_owned(), "INVALID"),
@@ -35,14 +35,14 @@ pub(super) async fn go(federation: &mut Federation) -> Result<Value> {
         sensors.say(&format!("fridge {value}"))?;
         prints(
             federation,
-            "chains readings hall m1",
+            "side-chains readings hall m1",
             &format!("fridge is {value} C"),
         )
         .await?;
     }
     prints(
         federation,
-        "chains readings hall m1 --prove",
+        "side-chains readings hall m1 --prove",
         "proven: fridge was 6",
     )
     .await?;
@@ -50,7 +50,7 @@ pub(super) async fn go(federation: &mut Federation) -> Result<Value> {
     prints(federation, "machines list", "fridge is 4 C").await?;
     let proven = federation
         .cli()
-        .line("chains readings hall m1 --prove")
+        .line("side-chains readings hall m1 --prove")
         .await?["proven"]
         .take();
     sensors.say("fridge 12")?;

@@ -38,7 +38,7 @@ pub(super) async fn go(
     run(
         federation,
         &[
-            "assets set broom-1 --site alpha --name Broom",
+            "equipment set broom-1 --site alpha --name Broom",
             "sites set roof --name Roof",
             "stock send m1 A1 6 roof",
         ],
@@ -105,7 +105,7 @@ async fn search(federation: &Federation, alice: &Phone<'_>) -> Result<String> {
         "me/lists/{}",
         made["receipt"]["subject"].as_str().context("no list")?
     );
-    run(federation, &["promises add flat Brooms --key keys/bob.key"]).await?;
+    run(federation, &["tasks add flat Brooms --key keys/bob.key"]).await?;
     alice.open(&flat).await?;
     alice.browser.shows("Brooms").await?;
     alice.open("me/search").await?;

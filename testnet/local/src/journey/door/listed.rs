@@ -17,7 +17,7 @@ pub(super) async fn go(federation: &Federation, front: &mut Front) -> Result<()>
     run(
         federation,
         &[
-            "club set alpha --zone Europe/Berlin --currency EUR --keepers alpha",
+            "club set alpha --zone Europe/Berlin --currency EUR --custodians alpha",
             "club plan alpha free --name Free --price 0",
         ],
     )

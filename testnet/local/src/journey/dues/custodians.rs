@@ -93,7 +93,7 @@ pub(super) async fn hand_over(testbed: &Testbed<'_>) -> Result<()> {
             testbed.federation.api_url(node)
         )
     };
-    testbed.run("club set lab --keepers charlie").await?;
+    testbed.run("club set lab --custodians charlie").await?;
     until(LIMIT, "the old keeper to forget", async || {
         Ok(format!("{:?}", testbed.run(&at(0)).await)
             .contains("Ask charlie.")

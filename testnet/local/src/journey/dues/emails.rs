@@ -31,13 +31,13 @@ fn is_from(testbed: &Testbed<'_>, email: &Email, node: u16) -> bool {
 /// In the middle of its half. Says how many had arrived in all.
 pub(super) async fn kill_a_sender(testbed: &mut Testbed<'_>) -> Result<usize> {
     testbed.write("news.txt", "Assembly\nHello {name}, come to {club}!")?;
-    let preview = testbed.run("mail news lab news.txt --preview").await?;
+    let preview = testbed.run("email news lab news.txt --preview").await?;
     ensure!(
         preview["html"].to_string().contains("come to Fablab!"),
         "{preview}"
     );
     testbed
-        .run("mail news lab news.txt --group friends")
+        .run("email news lab news.txt --group friends")
         .await?;
     until(LIMIT, "the sender to be halfway", async || {
         Ok((news(testbed)?
@@ -91,9 +91,9 @@ pub(super) async fn less_mail(testbed: &Testbed<'_>, studio: &Studio) -> Result<
         "bounce.eml",
         format!("Action: failed\nStatus: 5.1.1\n\n{}", all[1].raw),
     )?;
-    testbed.run("mail bounce bounce.eml").await?;
+    testbed.run("email bounce bounce.eml").await?;
     let sent = testbed
-        .run("mail news lab news.txt --group friends")
+        .run("email news lab news.txt --group friends")
         .await?;
     ensure!(sent["receipt"]["subject"] == "98", "{sent}");
     Ok(())

@@ -42,11 +42,11 @@ pub(super) async fn found(testbed: &Testbed<'_>) -> Result<Value> {
     )?;
     for line in [
         "sites set lab --name Fablab",
-        "club set lab --zone europe/berlin --currency eur --keepers alpha,bravo --quiet 0-0 --biller alpha \
+        "club set lab --zone europe/berlin --currency eur --custodians alpha,bravo --quiet 0-0 --biller alpha \
          --bank-account DE89370400440532013000 --report-to operator",
         "club plan lab full --name Voll --price 23,50€ --pro-rata false",
         "club plan lab free --name Free --price 0",
-        "mail template lab receipt thanks.txt",
+        "email template lab receipt thanks.txt",
     ] {
         testbed.run(line).await?;
     }
@@ -54,10 +54,10 @@ pub(super) async fn found(testbed: &Testbed<'_>) -> Result<Value> {
         .wait("club show lab", |it: &ClubReply| it.keepers.len() == 2)
         .await?;
     testbed
-        .run("members details --mail operator@example.org")
+        .run("members details --email operator@example.org")
         .await?;
     testbed
-        .run("members details --mail copayer@example.org --key keys/copayer-2.key")
+        .run("members details --email copayer@example.org --key keys/copayer-2.key")
         .await?;
     import(testbed).await
 }

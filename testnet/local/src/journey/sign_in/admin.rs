@@ -22,7 +22,7 @@ pub(super) async fn without_scripts(
     let command = plain.read("code.code").await?;
     federation
         .cli()
-        .line(&(command.replace("dctrl ", "") + " --desk"))
+        .line(&(command.replace("dctrl ", "") + " --admin"))
         .await?;
     plain.touch("#allowed").await?;
     confirm(plain, "code", &mailbox.code().await?).await?;

@@ -17,7 +17,7 @@ pub(super) async fn forget(
     phone.check_page("sign-in-password").await?;
     phone.touch("#forgot").await?;
     phone.read("#send").await?;
-    phone.write("[name=member_id]", id).await?;
+    phone.write("[name=address]", id).await?;
     phone.check_page("sign-in-forgot").await?;
     phone.touch("#send").await?;
     let mail = mailbox.next("A new password").await?;
@@ -32,7 +32,7 @@ pub(super) async fn forget(
     phone.check_page("sign-in-reset").await?;
     confirm(phone, "code", code).await?;
     phone.touch("[href='/sign-in']").await?;
-    phone.write("[name=member_id]", id).await?;
+    phone.write("[name=address]", id).await?;
     phone.write("[name=password]", NEW).await?;
     phone.touch("#sign-in").await?;
     phone.read("#confirm").await?;

@@ -179,7 +179,7 @@ async fn enter(stage: &Stage, who: Who) -> Result<Identity> {
             "invitations accept {} --member {id} --key {file}",
             invite(role).await?
         ),
-        (AdminKey, _) => format!("key add {file} --desk"),
+        (AdminKey, _) => format!("key add {file} --admin"),
         (LimitedKey, _) => format!("key add {file} --day 100"),
         (EverydayKey, _) => {
             for line in [

@@ -63,10 +63,10 @@ impl Examples {
             "sites set other --name Other",
             "club set other --currency EUR --custodians alpha",
             "club plan other free --price 0",
-            "members enrol other otto --plan free --mail otto@example.org",
+            "members enrol other otto --plan free --email otto@example.org",
             "club set annex --currency EUR --custodians alpha",
             "club plan annex free --price 0",
-            "members enrol annex ida --plan free --mail ida@example.org",
+            "members enrol annex ida --plan free --email ida@example.org",
         ] {
             cli.line(line).await?;
         }

@@ -6,7 +6,6 @@ use std::path::{Path, PathBuf};
 use clap::{Args, ValueEnum};
 use dctrl_documents::{Issuer, annual::AnnualReport, books::Year};
 use dctrl_host::clock::now_ms;
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{BooksClose, Club, GetClubRequest, GetProductRequest, Invoicing, SiteId};
 use dctrl_ui::terminal::{safe::printable, text::or_dash};
 use dctrl_ui::{club_reader::ClubReader, csv::Dialect, features::names::Names, table::Table};
@@ -101,7 +100,6 @@ pub struct BooksArgs {
 #[derive(Clone, Copy, Debug, ValueEnum)]
 enum Format {
     /// Plain-text accounting, for hledger
-    #[value(alias = "hledger")]
     Journal,
     /// For a tax adviser's spreadsheet
     Csv,
@@ -132,9 +130,6 @@ fn describe(it: &Invoicing) -> String {
 }
 
 pub(super) async fn invoicing(context: &mut Context, args: InvoicingArgs) -> Result<(), Failure> {
-    context
-        .require_version(Change::InvoiceNumbers, "invoice details")
-        .await?;
     let (club, reply) = clubs::club(context, &args.site_id, &[]).await?;
     let before = reply
         .invoicing
@@ -170,12 +165,6 @@ pub(super) async fn invoicing(context: &mut Context, args: InvoicingArgs) -> Res
     }
     let mut action = dctrl_documents::save_invoicing(&club, now);
     action.logo = args.logo.as_deref().map(logo).transpose()?;
-    if dctrl_documents::needs_version_3(&action) {
-        let what = "a logo, an account holder or a tax rate with three decimals";
-        context
-            .require_version(Change::InvoicesAsIssued, what)
-            .await?;
-    }
     submit_and_show(context, &args.submit, &action).await
 }
 
@@ -204,9 +193,6 @@ pub struct CloseArgs {
 }
 
 pub(super) async fn close(context: &mut Context, args: CloseArgs) -> Result<(), Failure> {
-    context
-        .require_version(Change::WholeBooks, "closing a year")
-        .await?;
     let CloseArgs {
         site_id,
         year,
@@ -223,9 +209,8 @@ pub(super) async fn report(context: &mut Context, args: ReportArgs) -> Result<()
         ..GetClubRequest::default()
     };
     let issuer = Issuer::from(context.read_club(request).await?);
-    let version = context.protocol_version().await?;
     let year = args.of.year(&issuer.club);
-    let report = AnnualReport::read(context, (&issuer.club, version), year).await?;
+    let report = AnnualReport::read(context, &issuer.club, year).await?;
     let mut products = BTreeMap::new();
     for id in report.product_ids() {
         let request = GetProductRequest { id: id.clone() };
@@ -251,12 +236,8 @@ pub(super) async fn report(context: &mut Context, args: ReportArgs) -> Result<()
 }
 
 pub(super) async fn books(context: &mut Context, args: BooksArgs) -> Result<(), Failure> {
-    context
-        .require_version(Change::ClubAccounts, "a club's own books")
-        .await?;
     let (club, _) = clubs::club(context, &args.of.site_id, &[]).await?;
-    let version = context.protocol_version().await?;
-    let year = Year::read(context, (&club, version), args.of.year(&club)).await?;
+    let year = Year::read(context, &club, args.of.year(&club)).await?;
     let names = Names::of_members(&clubs::everybody(context, &club.site_id, true).await?);
     let text = match args.format {
         Format::Journal => year.journal(&names),

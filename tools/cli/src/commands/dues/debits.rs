@@ -5,7 +5,6 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use dctrl_documents::{Issuer, debit};
 use dctrl_host::clock::now_ms;
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{MemberId, MembershipView, Refusal, RefusalCode, SiteId};
 use dctrl_ui::club_reader::ClubReader;
 use dctrl_ui::features::{dues, names::Names};
@@ -42,9 +41,6 @@ pub struct CollectArgs {
 
 /// The club, if it has all that direct debits need.
 async fn collector(context: &Context, site_id: &SiteId) -> Result<Issuer, Failure> {
-    context
-        .require_version(Change::DirectDebits, "direct debit")
-        .await?;
     let issuer = Issuer::from(clubs::club(context, site_id, &[]).await?.1);
     if !issuer.club.can_debit(&issuer.invoicing) {
         let advice = "direct debits need dues in EUR, the club's IBAN (`dctrl club set --bank-account`) and its creditor ID (`dctrl club invoicing --creditor-id`)";

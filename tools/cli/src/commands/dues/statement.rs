@@ -5,7 +5,6 @@ use dctrl_host::clock::now_ms;
 use dctrl_import::bank::{self, Statement};
 use dctrl_import::matching::transfers::{self, Assignment, Books, Matcher, Review, Step};
 use dctrl_import::matching::{Effect, Outcome};
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     BankColumnsSet, BankReply, Club, DuesStatement, MemberId, Refusal, RefusalCode, SiteId,
 };
@@ -108,15 +107,10 @@ fn check(args: &ImportArgs, club: &Club) -> Result<(), Failure> {
 pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), Failure> {
     let (club, _) = clubs::club(context, &args.site_id, &[]).await?;
     check(&args, &club)?;
-    let protocol_version = context.protocol_version().await?;
-    // Nodes that run an earlier protocol version may not know this call.
-    let known = match Change::BankBookings.is_in(protocol_version) {
-        true => context.bank_overview(club.site_id.clone()).await?,
-        false => BankReply::default(),
-    };
+    let known = context.bank_overview(club.site_id.clone()).await?;
     let mut notes = Vec::new();
     let (statement, remember) = read(&args, &club, &known, &mut notes)?;
-    let terms = crate::commands::accounts::if_any(context, &args.site_id)
+    let terms = crate::commands::accounts::all(context, &args.site_id, &MemberId::NONE)
         .await?
         .terms;
     let matcher = Matcher {
@@ -126,7 +120,6 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
             .iter()
             .any(|it| it.site_id == club.site_id && it.currency == club.currency),
         debits: known.debits,
-        protocol_version,
         now_ms: now_ms(),
     };
     let mut review = review(context, &args, &matcher, &statement).await?;
@@ -150,9 +143,7 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
         )
         .await?;
     }
-    if let Some(action) =
-        remember.filter(|_| is_real && Change::BankBookings.is_in(protocol_version))
-    {
+    if let Some(action) = remember.filter(|_| is_real) {
         submit(context, &SubmitArgs::usual(), &action).await?;
         notes.push("the columns will be read like this from now on".to_owned());
     }
@@ -179,21 +170,12 @@ async fn review(
         0 => Failure::usage("dues.assign", why),
         line => Failure::usage("dues.assign", format!("--assign, line {line}: {why}")),
     };
-    let has_lines = Change::WholeBooks.is_in(matcher.protocol_version);
-    let books = match has_lines {
-        true => Books::for_statement(context, &args.site_id, statement).await?,
-        false => Books::usual(),
-    };
+    let books = Books::for_statement(context, &args.site_id, statement).await?;
     let assigned = Assignment::parse(matcher.club, &books.settings, &args.assign).map_err(wrong)?;
     let account = args.account.as_deref().unwrap_or_default();
-    let review = match has_lines {
-        true => {
-            matcher
-                .import(context, &books, (statement, account), &assigned)
-                .await?
-        }
-        false => matcher.review(context, statement, &assigned).await?,
-    };
+    let review = matcher
+        .import(context, &books, (statement, account), &assigned)
+        .await?;
     review.map_err(wrong)
 }
 
@@ -264,9 +246,6 @@ pub(super) async fn list(context: &mut Context, site_id: SiteId) -> Result<(), F
 }
 
 pub(super) async fn undo(context: &mut Context, args: UndoArgs) -> Result<(), Failure> {
-    context
-        .require_version(Change::BankBookings, "undoing an import")
-        .await?;
     let (club, _) = clubs::club(context, &args.site_id, &[]).await?;
     let mut imports = context
         .bank_overview(args.site_id.clone())
@@ -276,8 +255,7 @@ pub(super) async fn undo(context: &mut Context, args: UndoArgs) -> Result<(), Fa
     let import = imports.find(|it| args.import.is_none_or(|id| id == it.import_ms));
     let import = import
         .ok_or_else(|| Failure::not_found("bank.import", "There is no such import to undo."))?;
-    let version = context.protocol_version().await?;
-    let (all, last) = transfers::undo(context, (&club, version), &import).await?;
+    let (all, last) = transfers::undo(context, &club, &import).await?;
     let mut outcomes = Vec::from_iter(all.iter().zip(1..).map(|(it, line)| {
         let total = money::local(&club.currency, club.decimals, it.amount);
         let member_id = match &it.member_ids[..] {

@@ -31,7 +31,7 @@ pub struct GatherArgs {
     wallet: Option<PathBuf>,
     /// A file with changes to the default policy, and the initial products and slots. All operators
     /// must use the same file
-    #[arg(long = "policy", alias = "rules", value_name = "FILE")]
+    #[arg(long = "policy", value_name = "FILE")]
     rules: Option<PathBuf>,
     /// The genesis file to write. A different genesis at this path is never overwritten
     #[arg(long, value_name = "FILE", default_value = "genesis.json")]

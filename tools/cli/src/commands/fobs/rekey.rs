@@ -5,7 +5,6 @@ use std::path::PathBuf;
 use clap::Args;
 use dctrl_auth::Identity;
 use dctrl_proto::fob::Tap;
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{FobIdChange, FobRekey, SiteId};
 use serde_json::json;
 
@@ -31,9 +30,6 @@ pub struct RekeyArgs {
 }
 
 pub(super) async fn run(context: &mut Context, args: RekeyArgs) -> Result<(), Failure> {
-    context
-        .require_version(Change::FobSecrets, "a fob key for one site")
-        .await?;
     let old = load_identity(&args.fob_key)?;
     let mut fobs = super::all(context, None, Some(args.site.clone())).await?;
     let is_resumed = args.new.exists();

@@ -48,7 +48,7 @@ pub struct AddArgs {
     #[arg(long = "only", value_name = "ACTION", value_parser = known)]
     actions: Vec<String>,
     /// Despite its limits, the key can read and sign what your roles allow, as on the admin pages
-    #[arg(long = "admin", alias = "desk")]
+    #[arg(long = "admin")]
     desk: bool,
     /// For the key behind a password: the public key of the node that keeps it. The key ends when that
     /// node leaves the federation

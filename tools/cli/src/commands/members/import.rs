@@ -14,7 +14,6 @@ use dctrl_import::{
     },
     members::{self, List},
 };
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{Club, MachineId, MemberId, MembershipView, RefusalCode, SiteId};
 use dctrl_ui::parse::{Digits, FobFormat};
 
@@ -80,15 +79,13 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
         free_ids: free_ids(context, &club, &list, &present).await?,
     };
 
-    let can_undo = Change::ImportUndo.is_in(context.protocol_version().await?);
     let importer = Importer {
         club: &club,
         today: club.clocks().day(now_ms()),
         plan: args.plan,
         billed_from: args.billed_from,
         is_unpaid: args.unpaid,
-        adjusts_households: Change::DatedChanges.is_in(context.protocol_version().await?),
-        import_ms: if can_undo { now_ms() } else { 0 },
+        import_ms: now_ms(),
     };
     let planned = importer.plan(&list.rows, &present, extras);
     let totals = importer.totals(&list.rows, &planned).into_iter();
@@ -124,7 +121,7 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
             "columns that are not read (see --column): {ignored}"
         ));
     }
-    if has_changed && can_undo {
+    if has_changed {
         notes.push(format!(
             "to take this back: dctrl members undo-import {}",
             args.site_id
@@ -172,7 +169,7 @@ async fn read_balances(
     if list.rows.iter().all(|row| row.balance.is_empty()) {
         return Ok(Balances::default());
     }
-    let mut known = accounts::if_any(context, site_id).await?;
+    let mut known = accounts::all(context, site_id, &MemberId::NONE).await?;
     let Some(terms) = known.terms.pop() else {
         list.ignored
             .push("balances, which take `dctrl balances set`".to_owned());

@@ -28,7 +28,6 @@ pub enum RecordsCommand {
     /// Export a club's members and their personal data as CSV
     Export(export::ExportArgs),
     /// Enrol someone in a club, or change only the settings that you give
-    #[command(alias = "enroll")]
     Enrol(EnrolArgs),
     /// Apply to join a club
     Apply {
@@ -131,7 +130,7 @@ struct Fields {
     #[arg(long)]
     name: Option<String>,
     /// Email address
-    #[arg(long = "email", alias = "mail", value_name = "ADDRESS")]
+    #[arg(long = "email", value_name = "ADDRESS")]
     mail: Option<String>,
     /// Phone number
     #[arg(long)]
@@ -222,9 +221,6 @@ pub(super) async fn run(context: &mut Context, command: RecordsCommand) -> Resul
             on,
             submit,
         } => {
-            if on.is_some() {
-                clubs::require_dated_changes(context).await?;
-            }
             submit_and_show(
                 context,
                 &submit,
@@ -279,9 +275,7 @@ async fn enrol(context: &mut Context, args: EnrolArgs) -> Result<(), Failure> {
         );
     }
     let set = MembershipSet {
-        adjusts_household: !payer_id.is_empty()
-            && dctrl_proto::protocol_version::Change::DatedChanges
-                .is_in(context.protocol_version().await?),
+        adjusts_household: !payer_id.is_empty(),
         details,
         member_id,
         site_id: args.site_id,

@@ -7,8 +7,7 @@ use dctrl_import::matching::{
     members::PlannedAction,
     undo::{self, Records, Reversal},
 };
-use dctrl_proto::protocol_version::Change;
-use dctrl_proto::v1::{DataKeeper, Refusal, RefusalCode, SiteId};
+use dctrl_proto::v1::{DataKeeper, MemberId, Refusal, RefusalCode, SiteId};
 use dctrl_ui::{format::date, table::Table, terminal::text::or_dash};
 use serde_json::json;
 
@@ -31,9 +30,6 @@ pub struct UndoArgs {
 }
 
 pub(super) async fn run(context: &mut Context, args: UndoArgs) -> Result<(), Failure> {
-    context
-        .require_version(Change::ImportUndo, "undo-import")
-        .await?;
     let (club, reply) = clubs::with_custodians(context, &args.site_id).await?;
     let present = present(context, &args.site_id).await?;
     let Some(import) = undo::imports(&present).first().copied() else {
@@ -45,7 +41,7 @@ pub(super) async fn run(context: &mut Context, args: UndoArgs) -> Result<(), Fai
         invoices.extend(clubs::membership(context, &id, false).await?.invoices);
     }
     let issued = fobs::all(context, None, Some(args.site_id.clone())).await?;
-    let known = accounts::if_any(context, &args.site_id).await?;
+    let known = accounts::all(context, &args.site_id, &MemberId::NONE).await?;
     let records = Records {
         club: &club,
         present: &present,

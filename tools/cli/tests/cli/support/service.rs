@@ -228,8 +228,15 @@ impl dctrl_server::Dctrl for Script {
     async fn list_webhooks(&self, _: Request<ListWebhooksRequest>) -> Answer<WebhookList> {
         unscripted()
     }
-    async fn encrypt_texts(&self, _: Request<EncryptTextsRequest>) -> Answer<EncryptTextsReply> {
-        Err(Status::unimplemented("this node is older"))
+    /// As for a site without a club, the texts stay in clear.
+    async fn encrypt_texts(
+        &self,
+        request: Request<EncryptTextsRequest>,
+    ) -> Answer<EncryptTextsReply> {
+        Ok(Response::new(EncryptTextsReply {
+            body: request.into_inner().body,
+            salts: Vec::new(),
+        }))
     }
     async fn decrypt_texts(&self, _: Request<DecryptTextsRequest>) -> Answer<DecryptTextsReply> {
         unscripted()
@@ -300,9 +307,7 @@ impl dctrl_server::Dctrl for Script {
         &self,
         _: Request<dctrl_proto::v1::GetCallerRequest>,
     ) -> Answer<dctrl_proto::v1::CallerReply> {
-        Err(tonic::Status::unimplemented(
-            "as a node of the first release",
-        ))
+        unscripted()
     }
 
     async fn get_dag(&self, request: Request<GetDagRequest>) -> Answer<DagReply> {

@@ -209,10 +209,7 @@ impl Decider<'_> {
     fn row(&self, case: &Case<'_>, dues: &Row, said: Option<(&Assignment, bool)>) -> Row {
         let (mut line, mut is_filled) = (case.line.clone(), Ok(()));
         let (mut effect, mut reason) = (dues.outcome.effect, dues.outcome.reason.clone());
-        line.booking = match &dues.step {
-            Some(Step::Book(it)) => it.booking.clone(),
-            _ => None,
-        };
+        line.booking.clone_from(&dues.booking);
         line.parts.clear();
         if dues.is_kept {
             line.parts

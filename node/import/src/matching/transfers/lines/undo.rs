@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_proto::books::DAYS_MAX;
-use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{BankImport, BankUndo, BookDay, BooksList, BooksRemove, Club, MemberId};
 use dctrl_ui::club_reader::ClubReader;
 
@@ -29,10 +28,10 @@ pub struct Undone {
 /// Any error from `reader`.
 pub async fn undo<R: ClubReader>(
     reader: &R,
-    (club, protocol_version): (&Club, u32),
+    club: &Club,
     import: &BankImport,
 ) -> Result<(Vec<Undone>, Vec<Step>), R::Error> {
-    let (site_id, has_lines) = (&club.site_id, Change::WholeBooks.is_in(protocol_version));
+    let site_id = &club.site_id;
     let (from, to) = (&import.from_on, &import.to_on);
     let mut bookings = reader
         .bookings(site_id.clone(), from.clone(), to.clone())
@@ -45,52 +44,49 @@ pub async fn undo<R: ClubReader>(
             site_id: site_id.clone(),
             booked_on: it.booked_on.clone(),
             transfer_id: it.id,
-            is_quiet: has_lines,
+            is_quiet: true,
         }),
         booked_on: it.booked_on,
     }));
-    let mut last = Vec::new();
-    if has_lines {
-        let mut lines = reader.book_lines(site_id, from, to).await?;
-        lines.retain(|it| it.import_ms == import.import_ms);
-        let days = reader.books(site_id, BooksList::Days).await?.days;
-        let mut removed = BTreeMap::<_, i64>::new();
-        for it in &lines {
-            *removed.entry((&it.account_id, &it.booked_on)).or_default() += it.change();
-        }
-        let stated = days.iter().filter(|it| it.import_ms == import.import_ms);
-        let forgotten = Vec::from_iter(stated.map(|it| BookDay {
-            balance: None,
-            import_ms: 0,
-            ..it.clone()
-        }));
-        last.extend(
-            forgotten
-                .chunks(DAYS_MAX)
-                .map(|days| balances::state(club, days.to_vec())),
-        );
-        // An opening balance goes with the last statement of its account.
-        for id in BTreeSet::from_iter(lines.iter().map(|it| &it.account_id)) {
-            if let Some(opening) = balances::find_opening(reader, club, &days, id).await? {
-                let mut later = days
-                    .iter()
-                    .filter(|it| it.account_id == *id && it.day > opening.booked_on);
-                if later.all(|it| it.change == removed.get(&(id, &it.day)).copied().unwrap_or(0)) {
-                    last.extend(balances::remove_opening(club, &opening));
-                }
+    let mut lines = reader.book_lines(site_id, from, to).await?;
+    lines.retain(|it| it.import_ms == import.import_ms);
+    let days = reader.books(site_id, BooksList::Days).await?.days;
+    let mut removed = BTreeMap::<_, i64>::new();
+    for it in &lines {
+        *removed.entry((&it.account_id, &it.booked_on)).or_default() += it.change();
+    }
+    let stated = days.iter().filter(|it| it.import_ms == import.import_ms);
+    let forgotten = Vec::from_iter(stated.map(|it| BookDay {
+        balance: None,
+        import_ms: 0,
+        ..it.clone()
+    }));
+    let mut last = Vec::from_iter(
+        forgotten
+            .chunks(DAYS_MAX)
+            .map(|days| balances::state(club, days.to_vec())),
+    );
+    // An opening balance goes with the last statement of its account.
+    for id in BTreeSet::from_iter(lines.iter().map(|it| &it.account_id)) {
+        if let Some(opening) = balances::find_opening(reader, club, &days, id).await? {
+            let mut later = days
+                .iter()
+                .filter(|it| it.account_id == *id && it.day > opening.booked_on);
+            if later.all(|it| it.change == removed.get(&(id, &it.day)).copied().unwrap_or(0)) {
+                last.extend(balances::remove_opening(club, &opening));
             }
         }
-        all.extend(lines.iter().map(|it| Undone {
-            booked_on: it.booked_on.clone(),
-            amount: it.amount,
-            member_ids: it.member_ids().cloned().collect(),
-            step: Step::Remove(BooksRemove {
-                site_id: site_id.clone(),
-                booked_on: it.booked_on.clone(),
-                line_id: it.id.clone(),
-            }),
-        }));
     }
+    all.extend(lines.iter().map(|it| Undone {
+        booked_on: it.booked_on.clone(),
+        amount: it.amount,
+        member_ids: it.member_ids().cloned().collect(),
+        step: Step::Remove(BooksRemove {
+            site_id: site_id.clone(),
+            booked_on: it.booked_on.clone(),
+            line_id: it.id.clone(),
+        }),
+    }));
     // A payment that has come back can be undone only after its return.
     all.sort_by_key(|it| it.amount >= 0);
     Ok((all, last))

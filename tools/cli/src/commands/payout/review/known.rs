@@ -64,8 +64,7 @@ impl Known {
         let listed = standing.allowed.as_ref().map(|row| Listed {
             name: row.name.clone(),
             added_by: row.added_by.clone(),
-            // In the first protocol version it is not said, and the waiting time is the
-            // genesis's for good.
+            // Old rows do not say, and their waiting time was that of the genesis.
             since_ms: match row.added_at_ms {
                 0 => row.usable_from_ms.saturating_sub(rules.allow_delay_ms),
                 added_at_ms => added_at_ms,
