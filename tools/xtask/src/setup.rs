@@ -94,10 +94,10 @@ pub(crate) fn packages() -> Result<()> {
 }
 
 /// What gives a node a wrong clock. Without it the demo and `found` leave that out, and say so;
-/// other journeys cannot do without.
+/// other journeys and the stored folders cannot do without.
 const CLOCK: Need = Need {
     package: "libfaketime",
-    why: "shows a process a wrong clock, for the demo's year of history and for journeys",
+    why: "shows a process a wrong clock, for the demo's year of history and for tests",
 };
 
 /// Installs [`CLOCK`] where that can be done.

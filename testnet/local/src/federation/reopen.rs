@@ -11,9 +11,9 @@ use crate::{
 };
 
 impl Federation {
-    /// Takes over a folder that `dctrl testnet init` made for one node and the simulated
-    /// chain; starts nothing. The settings of the node, its standby if it has one, and the command
-    /// line are changed to free ports. The roster stays, so the nodes are told where to dial instead.
+    /// Takes over a folder that `dctrl testnet init` made for the simulated chain; starts nothing.
+    /// The settings of the nodes, standbys included, and of the command line are
+    /// changed to free ports. The roster stays, so the nodes are told where to dial instead.
     ///
     /// # Errors
     /// If the folder is not like that.
@@ -21,22 +21,24 @@ impl Federation {
         let cli = dir.join("dctrl.toml");
         let settings = fs::read_to_string(&cli)?;
         let (old, ports) = (base_port(&settings)?, free_ports()?);
+        let files = (1..).map(|node| dir.join(format!("node-{node}/node.toml")));
+        let files = Vec::from_iter(files.take_while(|file| file.exists()));
+        let nodes = u16::try_from(files.len())?;
         let addresses = |offset: u16| [old, ports.base()].map(|base| address(base + offset));
         let moved = |text: String| {
-            let all = (0..2 * NODE_PORTS).chain([CHAIN]).map(addresses);
+            let all = (0..nodes * NODE_PORTS).chain([CHAIN]).map(addresses);
             all.fold(text, |text, [from, to]| text.replace(&from, &to))
         };
-        let offsets = [GOSSIP_PORT, BUS_PORT, RPC_PORT].into_iter();
-        let dial = offsets.flat_map(|it| [it, NODE_PORTS + it]).map(addresses);
+        let offsets = |node| [GOSSIP_PORT, BUS_PORT, RPC_PORT].map(|it| node * NODE_PORTS + it);
+        let dial = (0..nodes).flat_map(offsets).map(addresses);
         let dial = Vec::from_iter(dial.map(|[from, to]| format!("tcp://{from}=tcp://{to}")));
         fs::write(cli, moved(settings))?;
-        let nodes = ["node-1/node.toml", "node-2/node.toml"].map(|file| dir.join(file));
-        for node in nodes.iter().filter(|file| file.exists()) {
+        for node in &files {
             let settings = moved(fs::read_to_string(node)?);
             fs::write(node, format!("{settings}\n[net]\ndial = {dial:?}\n"))?;
         }
         let options = Options {
-            nodes: 1,
+            nodes,
             ..Options::default()
         };
         Self::of(options, programs, dir, ports)

@@ -1,148 +1,125 @@
-//! The folder of a federation as each release left it: every later program opens it, finds the
-//! same in it, takes up the newest protocol version, and goes on.
+//! The folders of federations as each release left them. Today's programs open each, give the same
+//! answers, reach the newest protocol version by themselves, and go on.
 //!
 //! `docs/contributors/releases.md` says how a folder is made.
 
+mod answers;
 mod club;
+mod extras;
+mod make;
 mod standby;
+pub(crate) mod stored;
 mod treasury;
 
-use std::{env, fs, os::unix::fs::PermissionsExt, path::Path, process::Command};
+use std::{fs, path::Path, time::Duration};
 
 use anyhow::{Context, Result, ensure};
 use dctrl_proto::protocol_version::NEWEST;
-use dctrl_testnet::{Federation, MACHINE, Options, Programs, SLOT_SATS, STOP_LIMIT, run, until};
+use dctrl_testnet::{Federation, Programs, clock::programs_at, run, until};
 use serde_json::Value;
 
-use crate::stage::STEP_LIMIT;
+use answers::Answers;
+use stored::{BACKUPS, Stored, db, node, succeeds};
 
-/// Cargo runs the tests of a crate in its folder.
-const FOLDERS: &str = "tests/released";
-/// The released commits, oldest first.
-const RELEASES: [&str; 3] = ["4cebbd43", "b8fb9fc", "8cb2b2f"];
-/// What is said of the data when they are made.
-const SAID: &str = "said.json";
-const BACKUPS: &str = "node-1/backups";
-/// Actions that are carried out on top.
-const ACTIONS: &str = "40";
+/// How long the nodes may take to reach the newest protocol version.
+const SWITCH_LIMIT: Duration = Duration::from_secs(120);
 
-#[tokio::test]
-#[ignore = "on request: writes into the source tree"]
-async fn make_the_folder() -> Result<()> {
-    let programs = env::var_os("DCTRL_RELEASED").context("where are the released programs?")?;
-    let [.., release] = RELEASES;
-    let location = Path::new(FOLDERS).join(release);
-    let folder = tempfile::tempdir()?;
-    let dir = folder.path().join("federation");
-    let alone = Options {
-        nodes: 1,
-        ..Options::default()
-    };
-    let mut federation = Federation::init(alone, Programs::new(programs)?, &dir).await?;
-    federation.start().await?;
-    for _ in 0..2 {
-        let vend = federation.quote(SLOT_SATS).await?;
-        let chain = federation.chain()?;
-        chain.pay(&vend.address, vend.price_sats.0).await?;
-        chain.mine(1).await?;
+macro_rules! folders {
+    ($($test:ident: $name:literal, $version:literal;)*) => {$(
+        #[tokio::test]
+        #[ignore = "starts processes; run by cargo xtask test"]
+        async fn $test() -> Result<()> {
+            opens_and_goes_on($name, $version).await
+        }
+    )*};
+}
+
+// The test, its folder, and the protocol version in it.
+folders! {
+    one_voter_of_release_0_1_goes_on: "4cebbd43", 0;
+    one_voter_of_release_0_2_goes_on: "b8fb9fc", 1;
+    one_voter_of_release_0_3_goes_on: "8cb2b2f", 2;
+    one_voter_of_release_0_4_goes_on: "700417b", 3;
+    four_voters_of_release_0_1_go_on: "4cebbd43-four", 0;
+    four_voters_of_release_0_2_go_on: "b8fb9fc-four", 1;
+    four_voters_of_release_0_3_go_on: "8cb2b2f-four", 2;
+    four_voters_of_release_0_4_go_on: "700417b-four", 3;
+}
+
+async fn opens_and_goes_on(name: &str, version: u32) -> Result<()> {
+    let (folder, answers) = (tempfile::tempdir()?, Answers::load(name)?);
+    // Years later there would be more invoices, and so other answers.
+    let programs = programs_at(&Programs::find()?, answers.time_ms + 60_000, folder.path())?;
+    let mut stored = Stored::open(name, programs.clone(), folder.path())?;
+    for (node, then) in stored.checks().into_iter().enumerate() {
+        let data = stored.federation.node_dir(node).join("data");
+        is_unchanged(&programs, &data, then).with_context(|| format!("node {node}"))?;
     }
-    let client = federation.client()?;
-    until(STEP_LIMIT, "the cans", async || {
-        let vends = client.vends(MACHINE).await?;
-        let out = |vend: &dctrl_proto::v1::Vend| vend.state().as_str_name() == "DISPENSED";
-        Ok((vends.iter().filter(|vend| out(vend)).count() == 2).then_some(()))
+    let has_backup = stored.federation.dir().join(BACKUPS).exists();
+    if has_backup {
+        let restored = folder.path().join("restored/node-1");
+        restore(&stored.federation, &restored)?;
+        is_unchanged(&programs, &restored.join("data"), &stored.said).context("the backup")?;
+    }
+
+    for node in 0..stored.federation.len() {
+        stored.federation.start_node(node)?;
+    }
+    let switched = agree(&mut stored.federation).await?;
+    let federation = &stored.federation;
+    let is_sole_voter = stored.said["nodes"].is_null();
+    answers.are_given_by(federation, is_sole_voter).await?;
+    stored.has_its_final_blocks(0).await?;
+    if let Some(club) = serde_json::from_value::<Option<club::Club>>(stored.said["club"].clone())? {
+        club.is_whole(federation).await?;
+    }
+    if version >= 1 {
+        club::goes_on(federation).await?;
+    }
+    if has_backup {
+        treasury::is_whole_and_goes_on(federation).await?;
+    }
+    if has_backup && version >= 3 {
+        extras::are_whole(federation).await?;
+    }
+    run(federation, &["sites set annex --name Annex", "audit"]).await?;
+
+    let federation = &mut stored.federation;
+    let end = agree(federation).await?;
+    ensure!(end > switched, "no block since {switched}");
+    federation.stop().await;
+    for node in 0..federation.len() {
+        let later = db(&programs, &federation.node_dir(node).join("data"))?;
+        let has_grown = later["final_height"].as_u64() >= Some(end);
+        ensure!(later["sound"] == true && has_grown, "node {node}: {later}");
+    }
+    Ok(())
+}
+
+/// Waits until all nodes run the newest protocol version and have the first one's last final block.
+/// Checks that its digest is the same everywhere, and returns its height.
+async fn agree(federation: &mut Federation) -> Result<u64> {
+    let (height, digests) = until(SWITCH_LIMIT, "the nodes to switch and agree", async || {
+        let (mut height, mut digests) = (None, Vec::new());
+        for node in 0..federation.len() {
+            federation.node(node).context("it runs")?.must_live()?;
+            let status = stored::ask(federation, node, "status").await?;
+            let is_final = status["final_height"] == status["height"];
+            ensure!(status["rules"] == NEWEST && is_final, "{status}");
+            let height = height.get_or_insert(status["final_height"].clone());
+            let block = stored::ask(federation, node, &format!("block {height}")).await?;
+            digests.push(block["state_digest"].clone());
+        }
+        Ok(height.and_then(|it| it.as_u64()).zip(Some(digests)))
     })
     .await?;
-    let club = club::found(&federation).await?;
-    treasury::create(&federation).await?;
-    let mut standby = standby::add(&federation).await?;
-    standby.ask_to_stop();
-    standby.stopped(STOP_LIMIT).await.context("it runs on")?;
-    federation.stop().await;
-    // Only one backup is kept: that of the final state.
-    let backups = dir.join(BACKUPS);
-    if backups.exists() {
-        fs::remove_dir_all(backups)?;
-    }
-    succeeds(node(federation.programs(), &dir.join("node-1")).arg("backup"))?;
-    copy(&dir, &location)?;
-    let mut said = db(&dir.join("node-1/data"))?;
-    said["standby"] = db(&dir.join("node-2/data"))?;
-    said["club"] = serde_json::to_value(club)?;
-    Ok(fs::write(location.join(SAID), format!("{said:#}\n"))?)
+    let is_same = |digest: &Value| digest.is_string() && *digest == digests[0];
+    ensure!(digests.iter().all(is_same), "at {height}: {digests:?}");
+    Ok(height)
 }
 
-#[tokio::test]
-#[ignore = "starts processes; run by cargo xtask test"]
-async fn the_folder_of_each_release_holds_the_same_and_goes_on() -> Result<()> {
-    for release in RELEASES {
-        goes_on(release).await.context(release)?;
-    }
-    Ok(())
-}
-
-async fn goes_on(release: &str) -> Result<()> {
-    let folder = tempfile::tempdir()?;
-    let location = folder.path().join("federation");
-    copy(&Path::new(FOLDERS).join(release), &location)?;
-    let then: Value = serde_json::from_slice(&fs::read(location.join(SAID))?)?;
-    let club: Option<club::Club> = serde_json::from_value(then["club"].clone())?;
-    let data = location.join("node-1/data");
-    is_unchanged(&data, &then)?;
-    let programs = Programs::find()?;
-    let mut federation = Federation::reopen(programs.clone(), &location)?;
-    // A copy is another disk, and there are no other voters that could accept it.
-    succeeds(node(&programs, &federation.node_dir(0)).arg("vouch"))?;
-    let has_standby = then["standby"].is_object();
-    if has_standby {
-        is_unchanged(&location.join("node-2/data"), &then["standby"])?;
-        succeeds(node(&programs, &federation.node_dir(1)).arg("vouch"))?;
-        let restored = folder.path().join("restored/node-1");
-        restore(&programs, &location, &restored)?;
-        is_unchanged(&restored.join("data"), &then).context("the backup")?;
-    } else {
-        let mut fill = Command::new(programs.node());
-        fill.current_dir(federation.node_dir(0));
-        fill.args(["fill", "--actions", ACTIONS, "--key"]);
-        succeeds(fill.arg(location.join("keys/operator.key")))?;
-    }
-
-    federation.start_chain().await?;
-    federation.start_node(0)?;
-    let standby = has_standby
-        .then(|| standby::start(&federation))
-        .transpose()?;
-    federation.nodes_ready().await?;
-    if let Some(club) = &club {
-        club.is_whole(&federation, 0).await?;
-    }
-    let version = federation.client()?.status().await?.rules;
-    if version < NEWEST {
-        run(&federation, &["nodes upgrade --key node-1/node.key"]).await?;
-    }
-    let status = federation.client()?.status().await?;
-    ensure!(status.rules == NEWEST, "protocol version {}", status.rules);
-    if let Some(club) = &club {
-        club.is_whole(&federation, 1).await?;
-        club::goes_on(&federation).await?;
-    }
-    if version >= 2 {
-        treasury::is_whole_and_goes_on(&federation).await?;
-    }
-    run(&federation, &["sites set annex --name Annex"]).await?;
-    if standby.is_some() {
-        standby::catches_up(&federation).await?;
-    }
-    federation.stop().await;
-
-    let later = db(&data)?;
-    let has_grown = later["final_height"].as_u64() > Some(status.final_height);
-    ensure!(later["sound"] == true && has_grown, "{later}");
-    Ok(())
-}
-
-fn is_unchanged(data: &Path, then: &Value) -> Result<()> {
-    let now = db(data)?;
+fn is_unchanged(programs: &Programs, data: &Path, then: &Value) -> Result<()> {
+    let now = db(programs, data)?;
     let fields = ["height", "final_height", "blocks", "rows", "state_digest"];
     for field in fields.into_iter().chain(["sound"]) {
         ensure!(now[field] == then[field], "another {field}: {now}");
@@ -151,65 +128,15 @@ fn is_unchanged(data: &Path, then: &Value) -> Result<()> {
 }
 
 /// Restores the stored backup into the new folder `to`.
-fn restore(programs: &Programs, location: &Path, to: &Path) -> Result<()> {
-    let mut files = fs::read_dir(location.join(BACKUPS))?
+fn restore(federation: &Federation, to: &Path) -> Result<()> {
+    let mut files = fs::read_dir(federation.dir().join(BACKUPS))?
         .flatten()
         .map(|it| it.path());
     let backup = files.find(|file| file.extension().is_some_and(|it| it == "backup"));
     fs::create_dir_all(to)?;
-    let mut command = node(programs, to);
+    let mut command = node(federation.programs(), to);
     command
         .arg("restore")
         .arg(backup.context("there is no backup")?);
-    succeeds(command.stdin(fs::File::open(location.join("node-1/backup.key"))?))
-}
-
-/// `dctrl-node` in a node's folder, for [`succeeds`].
-fn node(programs: &Programs, folder: &Path) -> Command {
-    let mut command = Command::new(programs.node());
-    command.current_dir(folder);
-    command
-}
-
-fn succeeds(command: &mut Command) -> Result<()> {
-    let done = command.args(["--config", "node.toml"]).output()?;
-    let said = String::from_utf8_lossy(&done.stderr);
-    ensure!(done.status.success(), "{command:?}: {said}");
-    Ok(())
-}
-
-fn db(data: &Path) -> Result<Value> {
-    let mut check = Command::new(Programs::find()?.cli());
-    let checked = check.args(["db", "check", "--json"]).arg(data).output()?;
-    Ok(serde_json::from_slice(&checked.stdout)?)
-}
-
-/// Whether it is reported by a program, or made again at each start.
-fn passes(name: &str) -> bool {
-    let said = name.ends_with(".log") && name.starts_with(char::is_alphabetic);
-    let again = ["ballast", "spare", "control", "dctrl.lock", "LOCK"].contains(&name);
-    said || again || name.starts_with("LOG") || name.starts_with("OPTIONS-")
-}
-
-/// Copies what lasts, without the space that files reserve.
-fn copy(from: &Path, to: &Path) -> Result<()> {
-    fs::create_dir_all(to)?;
-    for entry in fs::read_dir(from)? {
-        let path = entry?.path();
-        let name = path.file_name().unwrap_or_default().to_string_lossy();
-        let target = to.join(name.as_ref());
-        // The node's own log lines name paths of the computer that wrote them.
-        if path.is_dir() && name != "lines" && !path.ends_with("node-2/backups") {
-            copy(&path, &target)?;
-        } else if path.is_file() && !passes(&name) {
-            let bytes = match name.ends_with(".seg") {
-                true => dctrl_testnet::read_used(&path)?,
-                false => fs::read(&path)?,
-            };
-            fs::write(&target, bytes)?;
-            // Keys are for their owner alone, which git does not keep.
-            fs::set_permissions(&target, fs::Permissions::from_mode(0o600))?;
-        }
-    }
-    Ok(())
+    succeeds(command.stdin(fs::File::open(federation.node_dir(0).join("backup.key"))?))
 }

@@ -75,6 +75,10 @@ impl<'a> Peers<'a> {
     /// # Errors
     /// If the test needs a program that could not be installed.
     pub(super) fn provide(&self, test: &str, command: &mut Command) -> Result<()> {
+        // Stored folders run at the time when they were made.
+        if test.contains("fixture::") {
+            setup::needed_clock()?;
+        }
         let is_standard = Size::Extended.of_check(test) == Size::Standard;
         for ((word, variable, install), program) in PEERS.iter().zip(&self.programs) {
             if is_standard && !test.contains(word) {
