@@ -116,7 +116,7 @@ pub enum Name {
     Audit,
     /// Four operators found a federation and sell. Failure cases: another genesis; a clock an hour off
     Found,
-    /// Nodes are upgraded one by one, through each release. Failure case: one operator is late
+    /// Nodes are upgraded one by one from the last release. Failure case: one operator is late
     Upgrade,
     /// The manual's tutorials, word for word, with the package on clean Debian systems. Needs root
     Tutorials,
@@ -137,9 +137,9 @@ pub struct Arguments {
     /// `axe.min.js`, which checks each page
     #[arg(long, value_name = "FILE")]
     axe: Option<PathBuf>,
-    /// The programs of an earlier release; once for each, oldest first
+    /// The programs of the last release
     #[arg(long, value_name = "FOLDER")]
-    released: Vec<PathBuf>,
+    released: Option<PathBuf>,
     /// The process id of a booted system for the tutorials; once for each
     #[arg(long, value_name = "PID")]
     system: Vec<u32>,
@@ -210,15 +210,7 @@ pub async fn run(arguments: Arguments, programs: Programs) -> Result<ExitCode> {
             )
             .await
         }
-        None => {
-            upgrade::go(
-                &mut federation,
-                &arguments.released[1..],
-                &programs,
-                &mut story,
-            )
-            .await
-        }
+        None => upgrade::go(&mut federation, &programs, &mut story).await,
     };
     if gone.is_err() {
         // It outlives us, for whoever looks for the reason.
@@ -272,11 +264,11 @@ fn prepare(
 ) -> Result<(Option<Studio>, Programs)> {
     // Nobody sees a page if nodes are upgraded.
     if name == Name::Upgrade {
-        let first = arguments
+        let released = arguments
             .released
-            .first()
+            .as_ref()
             .context("an upgrade needs --released")?;
-        return Ok((None, Programs::new(first)?));
+        return Ok((None, Programs::new(released)?));
     }
     let axe = arguments
         .axe

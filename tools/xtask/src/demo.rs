@@ -203,9 +203,9 @@ pub(crate) fn journey(project: &Project, arguments: &[String]) -> Result<()> {
         build::federation(project, Profile::Development, Driver::Testnet)?;
         let mut command = driver(project, Profile::Development);
         command.arg("journey").args(arguments);
-        for release in setup::released::install(project)? {
-            command.arg("--released").arg(release);
-        }
+        command
+            .arg("--released")
+            .arg(setup::released::install(project)?);
         return become_program(&mut command);
     }
     let axe = setup::browser::install(project)?;

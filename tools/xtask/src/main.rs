@@ -133,7 +133,7 @@ enum Extra {
     Postgres,
     /// Fetch QEMU and compile a kernel with simulated GPIO lines, into the cache folder.
     Guest,
-    /// Build the programs of earlier releases into the cache folder.
+    /// Build the programs of the last release into the cache folder.
     Releases,
 }
 

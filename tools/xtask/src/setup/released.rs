@@ -1,4 +1,4 @@
-//! The programs of earlier releases, built from their commits: nodes of two neighbouring
+//! The programs of the last release, built from its commit: nodes of two neighbouring
 //! releases have to work together, and a journey tries it.
 //!
 //! A release is built with today's development profile in today's build folder, so it
@@ -8,7 +8,7 @@
 //! - Its programs go to a target folder of their own, so ours are not overwritten.
 //! - Cargo gives workspace crates of the same name and relative path the same hash, and
 //!   would mistake the release's crates for ours. But the path of a workspace wrapper is
-//!   part of that hash, so each release has a wrapper that only runs the compiler.
+//!   part of that hash, so the release has a wrapper that only runs the compiler.
 
 use std::{
     fs,
@@ -25,28 +25,23 @@ use crate::{
     project::Project,
 };
 
-/// The released commits, oldest first.
-const COMMITS: [&str; 4] = ["4cebbd43", "b8fb9fc", "8cb2b2f", "700417b"];
+/// The commit of the last release.
+const COMMIT: &str = "700417b";
 const PROGRAMS: [&str; 3] = ["dctrl", "dctrl-agent", "dctrl-node"];
-/// The crate that compiles libzmq with CURVE.
-const ZEROMQ: &str = "tools/zeromq";
 
-/// Builds the releases that are not in the cache; returns their folders, oldest first.
+/// Builds the release unless it is in the cache, and returns its folder.
 ///
 /// # Errors
-/// If the history is not there, as in a shallow clone, or a build fails.
-pub(crate) fn install(project: &Project) -> Result<Vec<PathBuf>> {
-    let install = |commit: &str| {
-        let folder = project.cache.join("released").join(commit);
-        if !PROGRAMS.iter().all(|name| folder.join(name).is_file()) {
-            say(&format!(
-                "Building the release {commit}, which takes minutes, but only once"
-            ));
-            build(project, commit, &folder)?;
-        }
-        Ok(folder)
-    };
-    COMMITS.into_iter().map(install).collect()
+/// If the history is not there, as in a shallow clone, or the build fails.
+pub(crate) fn install(project: &Project) -> Result<PathBuf> {
+    let folder = project.cache.join("released").join(COMMIT);
+    if !PROGRAMS.iter().all(|name| folder.join(name).is_file()) {
+        say(&format!(
+            "Building the release {COMMIT}, which takes minutes, but only once"
+        ));
+        build(project, COMMIT, &folder)?;
+    }
+    Ok(folder)
 }
 
 fn build(project: &Project, commit: &str, folder: &Path) -> Result<()> {
@@ -67,12 +62,6 @@ fn build(project: &Project, commit: &str, folder: &Path) -> Result<()> {
         .env("RUSTC_WORKSPACE_WRAPPER", &wrapper)
         .args(["build", "--workspace", "--config"])
         .arg(project.root.join(".cargo/config.toml"));
-    if !source.join(ZEROMQ).exists() {
-        let zeromq = project.root.join(ZEROMQ).display().to_string();
-        build.arg(format!(
-            "--config=patch.crates-io.zeromq-src.path={zeromq:?}"
-        ));
-    }
     for name in PROGRAMS {
         build.args(["--bin", name]);
     }

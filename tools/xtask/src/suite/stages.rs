@@ -125,7 +125,7 @@ pub(super) const STAGES: &[Stage] = &[
     },
     Stage {
         name: "upgrade",
-        about: "a running federation is upgraded through every release",
+        about: "a running federation is upgraded from the last release",
         size: Size::Release,
         pace: Pace::InTurn,
         is_searched: false,

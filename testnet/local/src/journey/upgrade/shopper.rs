@@ -117,7 +117,7 @@ impl Customer {
     /// Gives the time from the payment to the can, milliseconds.
     async fn buy(&self) -> Result<u128> {
         let vend = until(QUOTE_LIMIT, "a price", async || {
-            let quote = ["vend", "quote", "--machine", MACHINE, "--slot", SLOT_SATS];
+            let quote = ["sale", "quote", "--machine", MACHINE, "--slot", SLOT_SATS];
             let answer = self.cli.json(&quote).await?;
             let vend = answer.get("vend").context("a quote without a vend")?;
             Ok(Some(serde_json::from_value::<Vend>(vend.clone())?))
