@@ -1,10 +1,12 @@
 //! How the node is: what is on disk, and what the pipeline says of itself.
 
-use std::cmp::Ordering;
-
 use dctrl_ledger::query;
 use dctrl_proto::v1::PeerStatus;
-use dctrl_proto::{protocol_version::NEWEST, v1::Status as NodeStatus};
+use dctrl_proto::{
+    calendar::Zone,
+    protocol_version::{NEWEST, OLDEST},
+    v1::Status as NodeStatus,
+};
 use dctrl_store::Snapshot;
 
 use crate::{LiveStatus, NodeIdentity, read::ReadError};
@@ -61,7 +63,7 @@ pub(crate) fn status(
             .incidents
             .iter()
             .map(|one| one.text.clone())
-            .chain(protocol_version_alert(rules))
+            .chain(protocol_version_alert(snapshot, rules))
             .chain(
                 live.alerts
                     .into_iter()
@@ -77,17 +79,31 @@ pub(crate) fn status(
     })
 }
 
-/// What a person has to do about the protocol version.
-fn protocol_version_alert(rules: u32) -> Option<String> {
-    match rules.cmp(&NEWEST) {
-        Ordering::Equal => None,
-        Ordering::Less => Some(format!(
-            "the federation works by rules {rules}, and this program knows {NEWEST}: when the \
-             other nodes have it, too, approve with `dctrl nodes upgrade`"
-        )),
-        Ordering::Greater => Some(format!(
+/// Says what the switch to this program's protocol version waits for, or that the program is too old.
+fn protocol_version_alert(snapshot: &Snapshot<'_>, rules: u32) -> Option<String> {
+    if rules > NEWEST {
+        return Some(format!(
             "the federation works by rules {rules}, and this program knows only {NEWEST}: it \
              takes no part and shows an old state until a newer program is installed"
-        )),
+        ));
     }
+    if rules != OLDEST {
+        return None;
+    }
+    let readiness = query::upgrade_readiness(snapshot, NEWEST);
+    let names = readiness.waits_for().join(", ");
+    Some(match readiness.deadline_ms() {
+        _ if names.is_empty() => {
+            format!("the federation is about to switch to protocol version {NEWEST}")
+        }
+        None => format!(
+            "the federation switches to protocol version {NEWEST} as soon as the new release runs \
+             on {names}"
+        ),
+        Some(deadline_ms) => format!(
+            "the federation switches to protocol version {NEWEST} as soon as the new release runs \
+             on {names}, or else on {} at 00:00 UTC",
+            Zone::default().day(deadline_ms)
+        ),
+    })
 }

@@ -50,6 +50,7 @@ pub use crate::identity::invitations::issue::open_invitation;
 pub use crate::identity::members::query::*;
 pub use crate::identity::nodes::former::reused_node_names;
 pub use crate::identity::nodes::query::*;
+pub use crate::identity::nodes::readiness::{UpgradeReadiness, upgrade_readiness};
 pub use crate::identity::nodes::server_keys::{full_key_holder, server_key};
 pub use crate::identity::persons::query::*;
 pub use crate::identity::texts::query::*;

@@ -41,8 +41,7 @@ use ring::digest::{Context, SHA256};
 use thiserror::Error;
 
 use crate::log_folder;
-pub(crate) use archive::for_undoing;
-pub use archive::{Archive, archive, archives, is_on_data_disk};
+pub use archive::{Archive, archive, archives, for_undoing, is_on_data_disk};
 pub use key::recovery_key;
 pub use restore::{restore, scratch_folder};
 pub use schedule::Schedule;

@@ -47,6 +47,9 @@ pub struct Config {
     /// The file that these settings come from.
     #[serde(skip)]
     pub file: PathBuf,
+    /// Keeps the node from moving to a newer protocol version by itself. Only tests can set it.
+    #[serde(skip)]
+    pub holds_protocol_version: bool,
     /// The federation's genesis file.
     pub genesis: PathBuf,
     /// The node's key file.

@@ -9,7 +9,11 @@ use dctrl_client::follow::discovery::Responder;
 use dctrl_client::worker::{Health, Running};
 use dctrl_engine::admission::Admission;
 use dctrl_http::Certificates;
-use dctrl_recovery::{backup::Schedule, clock_leap::ClockWatch, revocations::RevocationWatch};
+use dctrl_recovery::{
+    backup::{Schedule, for_undoing},
+    clock_leap::ClockWatch,
+    revocations::RevocationWatch,
+};
 use dctrl_settings::socket_address;
 use dctrl_setup::{
     Restart, address::AddressWatch, join, owner::OwnerWatch, shared_secrets::SecretSharing,
@@ -20,6 +24,7 @@ use dctrl_workers::{
     email::VaultSender,
     incidents::{Board, Heartbeat, IncidentMailer, IncidentWatch},
     readiness::Readiness,
+    upgrade::Upgrader,
 };
 
 use super::on_blocks::Starter;
@@ -124,6 +129,17 @@ impl Starter<'_> {
         Ok(all)
     }
 
+    fn upgrader(&self, raised: &Health) -> Result<Running, RunError> {
+        let config = self.config.clone();
+        let back_up = move || {
+            for_undoing(&config)
+                .map(drop)
+                .map_err(|why| why.to_string())
+        };
+        let upgrader = Upgrader::new(self.client(), Box::new(back_up), raised.clone());
+        self.start("upgrade", upgrader)
+    }
+
     /// Starts these workers. `instance` identifies the node's current disk.
     pub(crate) fn server_jobs(
         &self,
@@ -139,6 +155,9 @@ impl Starter<'_> {
             self.start("readiness", Readiness::new(self.client(), instance))?,
         ];
         all.extend(self.precautions(vault.map(|it| &it.vault), &raised, restart)?);
+        if !config.holds_protocol_version {
+            all.push(self.upgrader(&raised)?);
+        }
         if let Some(renewer) = certificates.and_then(|it| Renewer::new(config, it, raised.clone()))
         {
             all.push(self.start("certificate", renewer)?);

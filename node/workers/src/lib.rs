@@ -21,6 +21,7 @@ pub mod machine;
 pub mod partners;
 pub mod readiness;
 pub mod sso;
+pub mod upgrade;
 pub mod webhook;
 
 mod crash;

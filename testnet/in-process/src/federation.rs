@@ -32,7 +32,7 @@ pub struct Options {
     pub nodes: u16,
     /// More TOML tables for each node's settings.
     pub settings: String,
-    /// The protocol version that it is founded with.
+    /// The protocol version that it is founded with, and keeps until [`Federation::upgrade_node`].
     pub protocol_version: u32,
     /// Without bitcoin there are no copayers, and `A1` costs 1.50 euros.
     pub has_bitcoin: bool,
@@ -64,6 +64,8 @@ pub struct Federation {
     _services: Runtime,
     mailbox: Mailbox,
     cluster: [u8; 32],
+    /// The nodes that announce and approve the newest protocol version.
+    upgraded: Vec<u16>,
     folder: TempDir,
     ports: Ports,
 }
@@ -93,12 +95,13 @@ impl Federation {
             _services: services,
             mailbox,
             cluster,
+            upgraded: Vec::new(),
             folder,
             ports,
         };
         for node in 0..options.nodes {
             let settings = federation.write_settings(node, mail_port, &options.settings);
-            federation.nodes.push(Node::start(&settings));
+            federation.nodes.push(Node::start(&settings, true));
         }
         for node in 0..options.nodes {
             federation.wait_until_ready(node);
@@ -137,6 +140,12 @@ impl Federation {
         });
     }
 
+    /// Restarts a node as if its operator had installed a release with the newest protocol version.
+    pub fn upgrade_node(&mut self, node: u16) {
+        self.upgraded.push(node);
+        self.restart_node(node);
+    }
+
     /// Stops a node in an orderly way, and starts it again with the same files.
     pub fn restart_node(&mut self, node: u16) {
         self.while_stopped(node, || ());
@@ -146,7 +155,7 @@ impl Federation {
     pub fn while_stopped(&mut self, node: u16, work: impl FnOnce()) {
         drop(self.nodes.remove(node.into()));
         work();
-        let restarted = Node::start(&self.settings_file(node));
+        let restarted = Node::start(&self.settings_file(node), !self.upgraded.contains(&node));
         self.nodes.insert(node.into(), restarted);
         self.wait_until_ready(node);
     }

@@ -22,9 +22,10 @@ pub(crate) struct Node {
 
 impl Node {
     /// Starts the node without waiting for it.
-    pub(crate) fn start(settings: &Path) -> Self {
-        let config = dctrl_settings::load(settings)
+    pub(crate) fn start(settings: &Path, holds_protocol_version: bool) -> Self {
+        let mut config = dctrl_settings::load(settings)
             .unwrap_or_else(|error| panic!("the node's settings are wrong: {error}"));
+        config.holds_protocol_version = holds_protocol_version;
         let lock_file = config.data.join("dctrl.lock");
         let (stop, stopped) = oneshot::channel();
         let run = move || {

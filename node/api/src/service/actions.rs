@@ -6,7 +6,7 @@ use dctrl_auth::{Identity, fresh_request_id};
 use dctrl_host::clock::now_ms;
 use dctrl_proto::{action::Payload, status::from_status, v1::Refusal};
 use dctrl_proto::{
-    action::{ACTION_BYTES_MAX, action_id, body},
+    action::{ACTION_BYTES_MAX, REQUEST_ID_BYTES, action_id, body},
     v1::{
         ActionBody, EncryptTextsRequest, GetActionRequest, SignedAction, Stage, SubmitReply,
         SubmitRequest,
@@ -47,12 +47,20 @@ impl Service {
     /// # Errors
     /// If it is refused, or not ordered in time.
     pub async fn act(&self, signer: &Identity, payload: &impl Payload) -> Result<(), Refusal> {
-        let action = signer.sign_action(
-            self.cluster(),
-            fresh_request_id(),
-            now_ms() + EXPIRY_MS,
-            payload,
-        );
+        self.act_with_id(signer, fresh_request_id(), payload).await
+    }
+
+    /// Like [`Self::act`], with a given request id.
+    ///
+    /// # Errors
+    /// Also if another action of the signer has that id.
+    pub async fn act_with_id(
+        &self,
+        signer: &Identity,
+        request_id: [u8; REQUEST_ID_BYTES],
+        payload: &impl Payload,
+    ) -> Result<(), Refusal> {
+        let action = signer.sign_action(self.cluster(), request_id, now_ms() + EXPIRY_MS, payload);
         let request = SubmitRequest {
             action: Some(action),
             wait_for: Stage::Ordered.into(),

@@ -39,6 +39,7 @@ mod heard;
 pub(crate) mod keys;
 mod proposals;
 pub(crate) mod query;
+pub(crate) mod readiness;
 pub(crate) mod records;
 pub(crate) mod server_keys;
 mod settle;

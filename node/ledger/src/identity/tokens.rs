@@ -49,6 +49,22 @@ pub fn is_revoked(state: &dyn StateRead, key: &[u8], id: &str) -> bool {
         .is_some_and(|owner| FORGOTTEN.due_ms(state, &row(&owner, id)).is_some())
 }
 
+/// The ids with this prefix that `owner` has revoked: the rest of each, and when it last did so.
+pub(crate) fn revoked_with_prefix(
+    state: &dyn StateRead,
+    owner: &Principal,
+    prefix: &str,
+) -> Vec<(String, u64)> {
+    let start = text(REVOKED, &row(owner, prefix));
+    let revoked = |(key, _): (Vec<u8>, _)| {
+        let rest = String::from_utf8_lossy(&key[start.len()..]).into_owned();
+        let due_ms = FORGOTTEN.due_ms(state, &row(owner, &format!("{prefix}{rest}")))?;
+        Some((rest, due_ms - KEPT_MS))
+    };
+    let rows = state.scan(&start, None, EACH_MAX);
+    rows.into_iter().filter_map(revoked).collect()
+}
+
 impl Action for TokenRevoke {
     type Plan = ();
 

@@ -95,8 +95,11 @@ pub fn archive(config: &Config, keep_going: &dyn Fn() -> bool) -> Result<PathBuf
     Ok(path)
 }
 
-/// Saves everything before a step that discards data, where rotation does not reach it.
-pub(crate) fn for_undoing(config: &Config) -> Result<PathBuf, BackupError> {
+/// Saves everything before a step that cannot be taken back, where rotation does not reach it.
+///
+/// # Errors
+/// As [`archive`].
+pub fn for_undoing(config: &Config) -> Result<PathBuf, BackupError> {
     write(config, crate::undo_folder(config), &|| true)
 }
 

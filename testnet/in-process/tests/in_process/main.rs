@@ -47,6 +47,7 @@ mod sso;
 mod statements;
 mod tabs;
 mod treasurer;
+mod upgrade;
 mod wallet;
 mod without_bitcoin;
 mod workshop;

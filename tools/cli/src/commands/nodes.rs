@@ -136,11 +136,11 @@ pub enum NodesCommand {
     Approve(ProposalArgs),
     /// Withdraw your proposal, or your approval of someone else's
     Withdraw(ProposalArgs),
-    /// Approve a newer protocol version with your node's key
+    /// Switch to a newer protocol version early, by approving it with your node's key
     ///
-    /// The federation switches as soon as a quorum of nodes has approved. Install the new release
-    /// on all nodes first, because a node that does not support the protocol version can no longer
-    /// take part.
+    /// The nodes switch by themselves when all run the new release, or a quorum has for a week.
+    /// With this command, they switch as soon as a quorum has approved. A node that does not
+    /// support the protocol version can then no longer take part.
     Upgrade {
         /// The protocol version [default: the newest that your node supports]
         #[arg(value_name = "VERSION")]

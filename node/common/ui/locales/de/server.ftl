@@ -117,7 +117,9 @@ refusal-log-lines = Das sind zu viele Zeilen für eine Anfrage.
 
 ## Recorded: alerts about the node
 
-recorded-alert-rules-older = Der Verbund arbeitet mit Protokollversion { $rules }, dieses Programm kennt { $newest }. Sobald die anderen Knoten es auch haben, stimme mit `dctrl nodes upgrade` zu
+recorded-alert-upgrade-now = Der Verbund wechselt gleich zu Protokollversion { $version }
+recorded-alert-upgrade-waits = Der Verbund wechselt zu Protokollversion { $version }, sobald das neue Programm auf { $names } läuft
+recorded-alert-upgrade-waits-until = Der Verbund wechselt zu Protokollversion { $version }, sobald das neue Programm auf { $names } läuft, sonst am { $day } um 00:00 UTC
 recorded-alert-rules-newer = Der Verbund arbeitet mit Protokollversion { $rules }, dieses Programm kennt nur { $newest }. Der Knoten macht nicht mit und zeigt einen alten Stand, bis ein neueres Programm installiert ist
 recorded-alert-crashed = Dieser Knoten ist abgestürzt. Melde, was in { $path } steht, und lösche dann die Datei.
 recorded-alert-disk-full = Die Festplatte ist fast voll: { $mib } MiB sind frei, und bis wieder Platz ist, wird nichts Neues angenommen
@@ -168,6 +170,7 @@ recorded-incident-missing-blocks = Mindestens { $count } spätere Blöcke ließe
 recorded-incident-bitcoin = Das Bitcoin-Backend dieses Servers funktioniert nicht.
 recorded-incident-unclaimed = { $sats } Sats wurden an Adressen aus der Zeit vor einer Wiederherstellung gezahlt und liegen auf dem Konto { $id }, bis du weißt, wem sie gehören.
 recorded-incident-silent-machine = Der Automat oder die Tür { $id } antwortet nicht mehr: Prüfe Strom und Netzwerk.
+recorded-incident-backup-before-upgrade = Der Wechsel zur neuen Protokollversion wartet auf eine Sicherung, die alle zehn Minuten versucht wird. Der letzte Versuch ist fehlgeschlagen: { $why }
 recorded-incident-backup = Die Sicherung ist überfällig, weil der letzte Versuch fehlgeschlagen ist: { $why }
 recorded-incident-certificate = Für { $domain } gibt es kein aktuelles Zertifikat: { $why }
 recorded-incident-joining = Dieser Server wartet darauf, dass ein Betreiber ihn bei { $url } mit dem Code { $code } aufnimmt.

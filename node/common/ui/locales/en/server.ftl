@@ -110,8 +110,9 @@ mailer-server-has-sent-this = The server { $node } has sent this. You get one em
 
 ## Recorded: alerts about the node
 
-recorded-alert-rules-older = the federation works by rules { $rules }, and this program knows { $newest }: when the other nodes have it, too, approve with `dctrl nodes upgrade`
-    .shown = the federation uses protocol version { $rules }, and this node knows version { $newest }: when the other nodes know it too, approve with `dctrl nodes upgrade`
+recorded-alert-upgrade-now = the federation is about to switch to protocol version { $version }
+recorded-alert-upgrade-waits = the federation switches to protocol version { $version } as soon as the new release runs on { $names }
+recorded-alert-upgrade-waits-until = the federation switches to protocol version { $version } as soon as the new release runs on { $names }, or else on { $day } at 00:00 UTC
 recorded-alert-rules-newer = the federation works by rules { $rules }, and this program knows only { $newest }: it takes no part and shows an old state until a newer program is installed
     .shown = the federation uses protocol version { $rules }, and this node knows only version { $newest }: it takes no part and shows old data until a newer release is installed
 recorded-alert-crashed = This node has crashed. Report what { $path } says, then delete that file.
@@ -163,6 +164,7 @@ recorded-incident-missing-blocks = At least { $count } later blocks could not be
 recorded-incident-bitcoin = This server's bitcoin backend does not work.
 recorded-incident-unclaimed = { $sats } sats were paid to addresses from before a recovery, and wait in the account { $id } until you find out whose they are.
 recorded-incident-silent-machine = The machine or door { $id } has stopped answering: check its power and network.
+recorded-incident-backup-before-upgrade = The switch to the new protocol version waits for a backup, which is tried every ten minutes. The last attempt has failed: { $why }
 recorded-incident-backup = The backup is overdue, because the last attempt has failed: { $why }
 recorded-incident-certificate = There is no fresh certificate for { $domain }: { $why }
 recorded-incident-joining = This server waits for an operator at { $url } to accept it with the code { $code }.

@@ -42,10 +42,7 @@ pub(super) fn list(list: &NodeList) -> String {
     );
     for upgrade in &list.upgrades {
         let by = names(&roster, upgrade.approved_by.iter().copied());
-        text += &format!(
-            "rules {} of the program are approved by {by}\n",
-            upgrade.rules
-        );
+        text += &format!("protocol version {} is approved by {by}\n", upgrade.rules);
     }
     for view in &list.proposals {
         let Some(proposal) = &view.proposal else {

@@ -1,8 +1,6 @@
-//! `dctrl nodes upgrade`: a node's operator approves a newer protocol version.
+//! `dctrl nodes upgrade`: an operator approves a newer protocol version before their node does.
 //!
-//! The operator's own node is asked, because it must be able to carry them out. The rules
-//! of the first release have no such approval: they refuse it, and the refusal, which all
-//! nodes keep, is what counts.
+//! The operator's own node is asked, because it must be able to execute that version.
 
 use std::time::Duration;
 
@@ -26,18 +24,17 @@ use crate::{
     submit::TRANSIT,
 };
 
-/// How long an approval waits for those of others, at least: 23 h. Nothing can be signed
-/// for more than a day.
-const VALID_MS: u64 = 23 * 60 * 60 * 1000;
+/// How long an approval may wait to be ordered. From then on it counts for ever.
+const VALID_MS: u64 = 10 * 60 * 1000;
 /// How long the node may take until the approval is ordered, milliseconds.
 const TIMEOUT_MS: u32 = 20_000;
 
 /// How the approvals stand.
 #[derive(Debug, Serialize)]
 pub(super) struct Approved {
-    /// The rules that were approved.
+    /// The protocol version that was approved.
     rules: u32,
-    /// Whether the federation works by them now.
+    /// Whether the federation uses it now.
     taken_up: bool,
     /// Names of the nodes that have approved, while it does not.
     approved_by: Vec<String>,
@@ -61,7 +58,7 @@ pub(super) async fn run(context: &mut Context, rules: Option<u32>) -> Result<(),
     if rules > status.rules_newest {
         let newest = status.rules_newest;
         let message = format!(
-            "{name} runs a program that knows the rules up to {newest}: install a newer one first"
+            "{name} runs a program that knows protocol versions up to {newest}: install a newer one first"
         );
         return Err(Failure::usage("node.rules", message));
     }
@@ -91,8 +88,9 @@ async fn own_node(context: &Context, name: &str) -> Result<(String, Client, Stat
             }
         }
     }
-    let message =
-        format!("your own node, {name}, must say which rules it knows: name it with --node");
+    let message = format!(
+        "your own node, {name}, must say which protocol versions it knows: name it with --node"
+    );
     Err(Failure::usage("node.own", message))
 }
 
@@ -126,12 +124,8 @@ async fn approve(
         },
     };
     match failure {
-        // In the first protocol version, and if it was approved before.
-        Failure::Refused(refusal)
-            if ["action.name", "action.request_id"].contains(&refusal.rule.as_str()) =>
-        {
-            Ok(())
-        }
+        // It was approved before, perhaps by the node itself.
+        Failure::Refused(refusal) if refusal.rule == "action.request_id" => Ok(()),
         failure => Err(failure),
     }
 }
@@ -163,10 +157,10 @@ fn words(approved: &Approved) -> String {
         missing,
     } = approved;
     if *taken_up {
-        return format!("the federation works by rules {rules}\n");
+        return format!("the federation uses protocol version {rules}\n");
     }
     let names = show::printable_names(approved_by);
-    format!("rules {rules} are approved by {names}; {missing} more have to, within a day\n")
+    format!("protocol version {rules} is approved by {names}; {missing} more have to approve\n")
 }
 
 #[cfg(test)]
@@ -203,7 +197,7 @@ mod tests {
         (list.rules, list.upgrades) = (1, Vec::new());
         assert_eq!(
             words(&approvals_of(&list, 1)),
-            "the federation works by rules 1\n"
+            "the federation uses protocol version 1\n"
         );
     }
 }
