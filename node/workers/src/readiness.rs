@@ -6,7 +6,6 @@ use dctrl_api::NodeClient;
 use dctrl_client::worker::{Context, Error, Next, Worker};
 use dctrl_ledger::query;
 use dctrl_proto::{
-    protocol_version::Change,
     roster::VOTERS_MIN,
     v1::{ChainSight, NodeReady, node_change::Kind},
 };
@@ -78,7 +77,7 @@ impl Readiness {
         (!is_known && !ready.hears.is_empty()).then_some(ready)
     }
 
-    /// What a voter has to correct about its sight.
+    /// The report that is due from a voter whose access to bitcoin differs from the ledger's record.
     fn sight(&mut self, sees_bitcoin: bool) -> Option<ChainSight> {
         self.blind_since = (!sees_bitcoin).then(|| self.blind_since.unwrap_or_else(Instant::now));
         let gateway = self.client.service.gateway();
@@ -97,9 +96,6 @@ impl Readiness {
 impl Worker for Readiness {
     fn step(&mut self, context: &Context) -> Result<Next, Error> {
         let gateway = self.client.service.gateway();
-        if !Change::Standbys.is_in(query::meta(&gateway.store.snapshot()).rules) {
-            return Ok(Next::Pause(POLL));
-        }
         let live = (gateway.live)();
         let sees_bitcoin = !live.chain_backends.is_empty()
             && !live.alerts.iter().any(|alert| is_about_bitcoin(alert));
