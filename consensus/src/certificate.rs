@@ -178,6 +178,16 @@ pub enum CertificateError {
 }
 
 impl Certificate {
+    /// A header that nobody has signed yet.
+    #[must_use]
+    pub fn unsigned(header: BlockHeader) -> Self {
+        Self {
+            header,
+            signatures: Vec::new(),
+            standby: None,
+        }
+    }
+
     /// The canonical encoding: header, count, then signer and signature each.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {

@@ -29,7 +29,7 @@ const LEAVES_DOMAIN: &[u8] = b"dctrl/event-leaves/1\0";
 /// a proof of a fork has the same form either way.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum PayloadDigest {
-    /// Their encoding. Nodes of all releases accept it.
+    /// Their encoding, as on side chains.
     #[default]
     OfBytes,
     /// Their digests as leaves, which a block needs anyway. So each byte is hashed only once.

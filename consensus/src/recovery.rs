@@ -13,7 +13,7 @@
 use bytes::Bytes;
 
 use crate::block::{Block, Transaction};
-use crate::certificate::{BlockHeader, Certificate, signing_bytes};
+use crate::certificate::{BlockHeader, Certificate, RosterStep, signing_bytes};
 use crate::codec::{DecodeError, Reader, Writer};
 use crate::crypto::{Scheme, Signer};
 use crate::id::{PublicKey, Signature, Timestamp};
@@ -119,26 +119,32 @@ pub fn certify(
     }
 }
 
-/// The records from which a core goes on after a recovery block. They follow record number `last`,
-/// and make all earlier ones superfluous.
+/// The records from which a core goes on after blocks that it has not made itself. They follow record
+/// number `last`, and make all earlier ones superfluous. `seal` ends the last epoch, and `steps` lead
+/// from the roster of the genesis, `first`, to the one after it.
 #[must_use]
 pub fn records(
     last: u64,
-    certificate: &Certificate,
-    before: &Roster,
-    next: &Roster,
-) -> [Record; 2] {
+    seal: &BlockHeader,
+    final_index: u64,
+    first: &Roster,
+    steps: &[RosterStep],
+) -> Vec<Record> {
     let epoch = Entry::Epoch {
-        epoch: certificate.header.epoch + 1,
-        header: certificate.header.clone(),
-        roster: next.clone(),
+        epoch: seal.epoch + 1,
+        header: seal.clone(),
+        roster: steps.last().map_or(first, |step| &step.next).clone(),
         forkers: Vec::new(),
     };
-    let recovery = Entry::Recovery(Announcement::new(certificate, before, next));
-    [(1, epoch), (2, recovery)].map(|(offset, entry)| Record {
-        number: last + offset,
+    let recovery = Announcement::latest(first, steps).map(Entry::Recovery);
+    let entries = [epoch, Entry::Final(final_index)]
+        .into_iter()
+        .chain(recovery);
+    let record = |(number, entry): (u64, Entry)| Record {
+        number,
         bytes: entry.encode(),
-    })
+    };
+    (last + 1..).zip(entries).map(record).collect()
 }
 
 /// What a node repeats about the latest recovery, for those who missed it.
@@ -150,6 +156,16 @@ pub(crate) struct Announcement {
 }
 
 impl Announcement {
+    /// The last recovery among the steps that follow the roster `first`.
+    pub(crate) fn latest(first: &Roster, steps: &[RosterStep]) -> Option<Self> {
+        let rosters = [first].into_iter().chain(steps.iter().map(|it| &it.next));
+        let recoveries = rosters
+            .zip(steps)
+            .filter(|(_, step)| step.certificate.header.is_recovery());
+        let (before, step) = recoveries.last()?;
+        Some(Self::new(&step.certificate, before, &step.next))
+    }
+
     pub(crate) fn new(certificate: &Certificate, before: &Roster, next: &Roster) -> Self {
         let keys = before.members.iter().map(|member| member.key);
         Self {

@@ -1,6 +1,7 @@
 //! A read-only node. It serves a stopped node's folder, or a copy that it builds from other nodes'
 //! blocks. It signs nothing and accepts no actions.
 
+mod base;
 mod mirror;
 pub(crate) mod shadow;
 
@@ -73,6 +74,7 @@ fn open_copy(data: &Path, genesis: Genesis) -> anyhow::Result<Store> {
     };
     let store = Store::open(data, &options)?;
     boot::prepare_store(&store, &Membership::of_stranger(genesis)?)?;
+    store.keep_base()?;
     Ok(store)
 }
 

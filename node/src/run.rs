@@ -29,6 +29,7 @@ use dctrl_engine::{
     side_chains::{Chains, Founder},
     signatures::ActionSignatures,
     status::LiveViews,
+    switch::{self, Waiting, WaitingFor},
 };
 use dctrl_hosting::blobs::Shelf;
 use dctrl_http::Endpoint;
@@ -140,6 +141,7 @@ struct Node {
     store: Store,
     damage: scrub::Findings,
     chains: Chains,
+    waiting_for: WaitingFor,
 }
 
 /// A running node whose API and pages are not open yet.
@@ -163,6 +165,8 @@ struct Parts {
     chains: Chains,
     /// Set if this node runs side chains.
     founder: Option<Founder>,
+    /// The data is of a retired protocol version, and the node waits for the switch.
+    waits: bool,
 }
 
 impl Node {
@@ -178,10 +182,10 @@ impl Node {
         let reserve = config.store.reserve_mib << 20;
         // Before the store, so that it finds the space of the ballast.
         let disk_space = DiskSpaceGuard::start(&config.data, reserve).map_err(RunError::Space)?;
-        let store = Store::open(&config.data, &Options::default()).map_err(BootError::from)?;
-        boot::prepare_store(&store, &membership)?;
+        let store = Self::open_store(&config, &membership)?;
         dctrl_recovery::after_opening(&config, &store, &identity, instance)
             .map_err(RunError::Recovery)?;
+        switch::settle(&store, &identity, instance).map_err(BootError::from)?;
         let membership = dctrl_recovery::with_pins(membership, &store)?;
         Ok(Self {
             instance,
@@ -192,7 +196,21 @@ impl Node {
             disk_space,
             store,
             damage: scrub::Findings::default(),
+            waiting_for: WaitingFor::default(),
         })
+    }
+
+    /// Data of a retired protocol version is backed up before anything changes it.
+    fn open_store(config: &Config, membership: &Membership) -> Result<Store, RunError> {
+        let open = || Store::open(&config.data, &Options::default()).map_err(BootError::from);
+        let store = open()?;
+        boot::prepare_store(&store, membership)?;
+        if !dctrl_recovery::switch::needs_backup(config, &store).map_err(BootError::from)? {
+            return Ok(store);
+        }
+        drop(store);
+        dctrl_recovery::switch::back_up(config).map_err(RunError::Recovery)?;
+        Ok(open()?)
     }
 
     fn start(self) -> Result<Parts, RunError> {
@@ -225,24 +243,34 @@ impl Node {
             &context,
             self.store.clone(),
         )?;
-        let final_height = progress.borrow().final_height;
-        let ledger = LedgerApplication {
-            store: self.store.clone(),
-            signatures,
-            publisher: Publisher::start(bus.clone(), self.store.clone(), final_height)?,
-            progress: progress_sender,
-            next_deadline: bus_workers.deadline_setter(),
-
-            machines,
-            admission: admission.clone(),
-            peers: self.peers(),
-            me: PublicKey(self.identity.public_key()),
-            approvals: dctrl_engine::void::Approvals::in_folder(&self.config.log.dir),
-        };
-        (ledger.next_deadline)(query::next_deadline_ms(&self.store.snapshot()));
         let handle = engine.handle();
         let renewal = self.renewal(handle.clone());
-        let engine = engine.start(network, ledger, Meters::default(), self.keeping()?)?;
+        let waits = self
+            .store
+            .snapshot()
+            .needs_switch()
+            .map_err(BootError::from)?;
+        let engine = if waits {
+            let why = "this node waits for the other servers to be upgraded; ask another one";
+            admission.close("node.migrating", why);
+            engine.wait(network, self.waiting(progress_sender))?
+        } else {
+            let final_height = progress.borrow().final_height;
+            let ledger = LedgerApplication {
+                store: self.store.clone(),
+                signatures,
+                publisher: Publisher::start(bus.clone(), self.store.clone(), final_height)?,
+                progress: progress_sender,
+                next_deadline: bus_workers.deadline_setter(),
+                machines,
+                admission: admission.clone(),
+                peers: self.peers(),
+                me: PublicKey(self.identity.public_key()),
+                approvals: dctrl_engine::void::Approvals::in_folder(&self.config.log.dir),
+            };
+            (ledger.next_deadline)(query::next_deadline_ms(&self.store.snapshot()));
+            engine.start(network, ledger, Meters::default(), self.keeping()?)?
+        };
         let mut gateway = self.gateway(&admission, progress, summary, roster, &bus_workers, handle);
         let health = on_blocks::health(&mut gateway);
         let vault = vault::start(&self.config, &mut gateway, &self.identity, &bus)?;
@@ -260,7 +288,8 @@ impl Node {
             bus,
             engine,
             renewal,
-            founder: self.founder(),
+            founder: self.founder().filter(|_| !waits),
+            waits,
             chains: self.chains,
             disk_space: self.disk_space,
             damage: self.damage,
@@ -303,6 +332,17 @@ impl Node {
             self.core_config(),
             signer,
         )?)
+    }
+
+    fn waiting(&self, progress: watch::Sender<Progress>) -> Waiting {
+        Waiting {
+            store: self.store.clone(),
+            identity: self.identity.clone(),
+            instance: self.instance,
+            peers: self.peers(),
+            progress,
+            waiting_for: self.waiting_for.clone(),
+        }
     }
 
     fn renewal(&self, pipeline: PipelineHandle) -> Renewal {
@@ -408,6 +448,7 @@ impl Node {
             space: self.disk_space.space(),
             crash: CrashReport::in_folder(&self.config.log.dir),
             damage: self.damage.clone(),
+            waiting_for: self.waiting_for.clone(),
             chains: self.chains.clone(),
         };
         Gateway {

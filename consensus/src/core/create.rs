@@ -10,16 +10,8 @@ use crate::interface::{Output, RefusalReason};
 use crate::record::Entry;
 
 impl Core {
-    /// The index of the present epoch's first block.
-    #[must_use]
-    pub fn first_block_of_epoch(&self) -> u64 {
-        self.finality.first_index()
-    }
-
-    /// Says which digest this node's events have from now on. Unless it is
-    /// [`PayloadDigest::OfLeaves`], such events of peers are refused, as older releases would. So the
-    /// driver must give the same answer on all nodes for an epoch, and give it when that begins.
-    /// Peers' events that came before that are fetched again.
+    /// Says which digest this node's events have. Unless it is [`PayloadDigest::OfLeaves`], such events
+    /// of peers are refused, so the driver must give the same answer on all nodes.
     pub fn set_digest_kind(&mut self, digest_kind: PayloadDigest) {
         self.digest_kind = digest_kind;
     }

@@ -116,15 +116,7 @@ impl Core {
             forkers: Vec::new(),
         };
         let bytes = entry.encode();
-        let rosters = [self.epoch.roster()]
-            .into_iter()
-            .chain(taken.steps.iter().map(|step| &step.next));
-        let recoveries = rosters
-            .zip(&taken.steps)
-            .filter(|(_, step)| step.certificate.header.is_recovery());
-        let recovery = recoveries
-            .last()
-            .map(|(before, step)| Announcement::new(&step.certificate, before, &step.next));
+        let recovery = Announcement::latest(self.epoch.roster(), &taken.steps);
         self.out
             .push(Output::Install(Install::Finish(Box::new(Finish {
                 manifest: taken.manifest,

@@ -4,13 +4,13 @@ mod readings;
 
 use std::{sync::Arc, time::Duration};
 
-use dctrl_ledger::{StateRead, audience};
+use dctrl_ledger::audience;
 use dctrl_proto::v1::{
-    BlockPayload, FinalBlock, FinalBlocks, GetBlocksRequest, GetReadingsRequest, GetStateRequest,
-    ReadingList, StateRows,
+    FinalBlocks, GetBlocksRequest, GetReadingsRequest, GetStateRequest, ReadingList, Refusal,
+    RefusalCode, StateRows,
     history_server::{History, HistoryServer},
 };
-use dctrl_store::{Snapshot, Store};
+use dctrl_store::{Row, Snapshot, Store, StoreError};
 use prost::Message;
 use tokio::{
     runtime::Handle,
@@ -25,7 +25,6 @@ use crate::{Gateway, ReadError, Service, read::read, refusal};
 const BLOCKS_MAX: usize = 500;
 /// A message ends with the block or row that reaches this.
 const BYTES_MAX: usize = 1 << 20;
-const STEP_ROWS: usize = 64;
 /// A state that is being read keeps old rows on the disk.
 const READERS_MAX: usize = 2;
 const READER_TIMEOUT: Duration = Duration::from_secs(30);
@@ -64,69 +63,70 @@ impl HistoryService {
     }
 }
 
-fn blocks(snapshot: &Snapshot<'_>, after: u64) -> Result<FinalBlocks, ReadError> {
+fn blocks(snapshot: &Snapshot<'_>, asked: GetBlocksRequest) -> Result<FinalBlocks, ReadError> {
     let (final_height, mut bytes) = (snapshot.final_height()?, 0);
-    // Of the oldest ones only the headers may be left.
-    let (mut first_height, mut kept) = (snapshot.first_block()?, final_height + 1);
-    while first_height < kept {
-        let middle = if kept > final_height {
-            first_height
-        } else {
-            first_height.midpoint(kept)
-        };
-        match snapshot.block(middle)? {
-            Some(_) => kept = middle,
-            None => (first_height, kept) = (middle + 1, kept.min(final_height)),
-        }
-    }
     let mut blocks = Vec::new();
-    for height in (after.saturating_add(1)..=final_height).take(BLOCKS_MAX) {
-        let Some((certificate, payload)) =
-            snapshot.certificate(height)?.zip(snapshot.block(height)?)
-        else {
+    for height in (asked.after_height.saturating_add(1)..=final_height).take(BLOCKS_MAX) {
+        let block = snapshot.full_block(height, asked.with_outputs)?;
+        // Of the oldest ones only the headers may be left.
+        let Some(block) = block.filter(|it| !it.transactions.is_empty()) else {
             break;
         };
-        bytes += certificate.len() + payload.len();
-        let transactions = BlockPayload::decode(payload.as_slice())?.transactions;
-        blocks.push(FinalBlock {
-            certificate,
-            transactions,
-        });
+        bytes += block.encoded_len();
+        blocks.push(block);
         if bytes >= BYTES_MAX {
             break;
         }
     }
+    let base_height = snapshot.base()?.map(|base| base.header().index);
     Ok(FinalBlocks {
         blocks,
         final_height,
-        first_height,
+        first_height: snapshot.first_whole_block()?,
+        base_height: base_height.filter(|it| *it <= final_height).unwrap_or(0),
     })
 }
 
-/// Hands on all rows until `send` fails; the state's height if it never did.
-fn rows(
-    snapshot: &Snapshot<'_>,
+/// Hands on all rows until `send` fails, and returns whether it never did.
+fn send_rows(
+    rows: impl Iterator<Item = Result<Row, StoreError>>,
     send: impl Fn(StateRows) -> bool,
-) -> Result<Option<u64>, ReadError> {
-    let (mut after, mut message, mut bytes) = (None::<Vec<u8>>, StateRows::default(), 0);
-    loop {
-        let step = snapshot.scan(b"", after.as_deref(), STEP_ROWS);
-        after = step.last().map(|(key, _)| key.clone());
-        for (key, value) in step {
-            bytes += key.len() + value.len();
-            message.keys.push(key);
-            message.values.push(value);
-        }
-        if bytes >= BYTES_MAX || after.is_none() {
+) -> Result<bool, ReadError> {
+    let (mut message, mut bytes) = (StateRows::default(), 0);
+    for row in rows {
+        let (key, value) = row?;
+        bytes += key.len() + value.len();
+        message.keys.push(key);
+        message.values.push(value);
+        if bytes >= BYTES_MAX {
             bytes = 0;
             if !send(std::mem::take(&mut message)) {
-                return Ok(None);
+                return Ok(false);
             }
         }
-        if after.is_none() {
-            return Ok(Some(snapshot.height()?));
-        }
     }
+    Ok(send(message))
+}
+
+/// Hands on the present state or the base. Returns its height if all of it was taken.
+fn rows(
+    snapshot: &Snapshot<'_>,
+    asked: GetStateRequest,
+    send: impl Fn(StateRows) -> bool,
+) -> Result<Option<u64>, ReadError> {
+    if !asked.base {
+        let height = snapshot.height()?;
+        return Ok(send_rows(snapshot.rows(), send)?.then_some(height));
+    }
+    let mut base = snapshot.base()?.ok_or_else(|| {
+        Refusal::rule(
+            RefusalCode::Notfound,
+            "history.base",
+            "This node keeps no base.",
+        )
+    })?;
+    let height = base.header().index;
+    Ok(send_rows(base.rows()?, send)?.then_some(height))
 }
 
 #[tonic::async_trait]
@@ -136,9 +136,9 @@ impl History for HistoryService {
         request: Request<GetBlocksRequest>,
     ) -> Result<Response<FinalBlocks>, Status> {
         self.require_officer(&request).await?;
-        let after = request.into_inner().after_height;
+        let asked = request.into_inner();
         read(self.service.gateway(), move |snapshot| {
-            blocks(snapshot, after)
+            blocks(snapshot, asked)
         })
         .await
         .map(Response::new)
@@ -151,6 +151,7 @@ impl History for HistoryService {
         request: Request<GetStateRequest>,
     ) -> Result<Response<Self::GetStateStream>, Status> {
         self.require_officer(&request).await?;
+        let asked = request.into_inner();
         let turn = Arc::clone(&self.readers).try_acquire_owned();
         let turn = turn.map_err(|_| {
             refusal::exhausted(
@@ -167,7 +168,10 @@ impl History for HistoryService {
                     .is_ok()
             };
             let last = async {
-                let height = read(service.gateway(), |snapshot| rows(snapshot, send)).await?;
+                let height = read(service.gateway(), move |snapshot| {
+                    rows(snapshot, asked, send)
+                })
+                .await?;
                 let height = height
                     .ok_or_else(|| Status::deadline_exceeded("the rows were not taken in time"))?;
                 Ok(StateRows {

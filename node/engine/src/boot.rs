@@ -2,8 +2,8 @@
 
 use dctrl_auth::Identity;
 use dctrl_consensus::{
-    Config as CoreConfig, Limits, OrderRule, Ordering, Pace, Profile, Record, RestoreError, Scheme,
-    Signer, Timestamp,
+    Config as CoreConfig, Core, Digest, Limits, OrderRule, Ordering, Pace, Profile, Record,
+    RestoreError, Scheme, Signer, Timestamp,
 };
 use dctrl_host::clock;
 use dctrl_ledger::{genesis, query, replay};
@@ -127,7 +127,8 @@ fn ordering(genesis: &Genesis) -> Ordering {
     }
 }
 
-/// Replays the consensus log.
+/// Replays the consensus log. That of a retired protocol version is of no use any more, and gives a
+/// core that only shows the voters.
 ///
 /// # Errors
 /// If the log or the last header is inconsistent.
@@ -136,6 +137,14 @@ pub fn restore_core(
     config: CoreConfig,
     signer: Box<dyn Signer>,
 ) -> Result<Restored, BootError> {
+    if store.snapshot().needs_switch()? {
+        let roster = store.snapshot().roster_chain()?.newest().clone();
+        return Ok(Restored {
+            core: Core::new(CoreConfig { roster, ..config }, signer),
+            previous: Digest::ZERO,
+            outputs: Vec::new(),
+        });
+    }
     let records = store.records()?;
     let records = records.map(|record| record.map(|(number, bytes)| Record { number, bytes }));
     let now = Timestamp::from_millis(clock::now_ms());

@@ -14,6 +14,7 @@ use dctrl_net::{
     NetError,
     gossip::{Gossip, GossipConfig, Peer},
     limits::{LEAVING_MS, UNANSWERED_MS_MAX},
+    wake::WakeEnd,
     zap::Zap,
 };
 use dctrl_pipeline::{Restored, Rules};
@@ -30,6 +31,7 @@ use crate::{
         self, Around, BatchWriter, CommandsEnd, Driver, Meters, Ordered, PipelineError,
         PipelineHandle, States, Views, Worth,
     },
+    switch::Waiting,
 };
 
 /// Why the engine did not start, or ended by itself.
@@ -68,6 +70,28 @@ pub struct Network {
     pub encrypted: bool,
     /// Threads that check signatures; 0 for as many as there are cores.
     pub check_threads: usize,
+}
+
+impl Network {
+    fn open(
+        self,
+        frame_bytes_max: usize,
+        handle: &PipelineHandle,
+        wake_end: WakeEnd,
+    ) -> Result<Gossip, NetError> {
+        let config = GossipConfig {
+            zap: self.zap,
+            me: self.me,
+            listen: self.listen,
+            curve_secret: self.curve_secret,
+            peers: self.peers,
+            linger: Duration::from_millis(LEAVING_MS),
+            unanswered_max: Duration::from_millis(UNANSWERED_MS_MAX),
+            frame_bytes_max,
+            encrypted: self.encrypted,
+        };
+        Gossip::open(config, handle.waker(), wake_end)
+    }
 }
 
 /// How much history is kept, for this node's readers and for peers.
@@ -153,18 +177,8 @@ impl Idle {
     ) -> Result<Engine, EngineError> {
         let (commands, wake_end) = self.commands;
         let frame_bytes_max = self.config.limits.message_bytes_max;
-        let gossip = GossipConfig {
-            zap: network.zap,
-            me: network.me,
-            listen: network.listen,
-            curve_secret: network.curve_secret,
-            peers: network.peers,
-            linger: Duration::from_millis(LEAVING_MS),
-            unanswered_max: Duration::from_millis(UNANSWERED_MS_MAX),
-            frame_bytes_max,
-            encrypted: network.encrypted,
-        };
-        let gossip = Gossip::open(gossip, self.handle.waker(), wake_end)?;
+        let check_threads = network.check_threads;
+        let gossip = network.open(frame_bytes_max, &self.handle, wake_end)?;
         let epoch = self.restored.core.epoch().clone();
         let checks = checker::Rules::new(epoch, self.config.limits);
         let (to_pipeline, waker) = (self.handle.clone(), self.handle.clone());
@@ -172,7 +186,7 @@ impl Idle {
             Inbox::new(),
             checks.clone(),
             Arc::clone(&meters.verify),
-            network.check_threads,
+            check_threads,
             move |from, message, bytes| to_pipeline.receive(from, message, bytes),
             move || waker.wake(),
         )?;
@@ -192,19 +206,18 @@ impl Idle {
             frame_bytes_max,
         };
         let driver = Driver::new(self.restored, application, rules, around, checker);
-        let (ended_sender, ended) = oneshot::channel::<()>();
-        let thread = thread::Builder::new()
-            .name("pipeline".to_owned())
-            .spawn(move || {
-                // Dropped when the thread ends, for whatever reason.
-                let _ended = ended_sender;
-                driver.run(commands)
-            })?;
-        Ok(Engine {
-            handle: self.handle,
-            thread,
-            ended,
-        })
+        Engine::spawn(self.handle, move || driver.run(commands))
+    }
+
+    /// Connects to the peers, and waits for the switch from a retired protocol version.
+    ///
+    /// # Errors
+    /// If a port is in use, or a thread cannot be spawned.
+    pub fn wait(self, network: Network, waiting: Waiting) -> Result<Engine, EngineError> {
+        let (commands, wake_end) = self.commands;
+        let gossip = network.open(self.config.limits.message_bytes_max, &self.handle, wake_end)?;
+        let run = move || waiting.run(gossip, &commands, &self.summary);
+        Engine::spawn(self.handle, run)
     }
 }
 
@@ -216,6 +229,25 @@ pub struct Engine {
 }
 
 impl Engine {
+    fn spawn(
+        handle: PipelineHandle,
+        run: impl FnOnce() -> Result<Gossip, PipelineError> + Send + 'static,
+    ) -> Result<Self, EngineError> {
+        let (ended_sender, ended) = oneshot::channel::<()>();
+        let thread = thread::Builder::new()
+            .name("pipeline".to_owned())
+            .spawn(move || {
+                // Dropped when the thread ends, for whatever reason.
+                let _ended = ended_sender;
+                run()
+            })?;
+        Ok(Self {
+            handle,
+            thread,
+            ended,
+        })
+    }
+
     /// Waits until it ends by itself.
     pub async fn ended(&mut self) {
         // A dropped sender says the same.

@@ -3,7 +3,8 @@
 //! Actions come in through [`admission`], and peers' messages through gossip. The thread in
 //! [`pipeline`] orders and applies them, writes each block to the store, and then publishes it on
 //! the bus. [`engine`] starts and stops these threads. The other modules look after what they
-//! depend on: the disk, the node's seat in the roster, and the side chains.
+//! depend on: the disk, the node's seat in the roster, and the side chains. On data of a retired
+//! protocol version, [`switch`] runs in place of the pipeline.
 //!
 //! This crate reads no settings and serves no pages. `dctrl-node` hands it what it needs.
 
@@ -29,6 +30,7 @@ pub mod side_chains;
 pub mod signatures;
 pub mod status;
 pub mod stopping;
+pub mod switch;
 #[cfg(test)]
 mod testing;
 mod trace;

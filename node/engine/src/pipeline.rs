@@ -77,6 +77,9 @@ pub enum PipelineError {
         /// The protocol version.
         rules: u32,
     },
+    /// The data has crossed over from a retired protocol version. Consensus runs from the next start on.
+    #[error("the switch is final, so the node starts again")]
+    Switched,
     /// Applying a block panics, and voiding this step would help.
     #[error(
         "block {height} cannot be applied, because a fault in the program makes one of its steps \

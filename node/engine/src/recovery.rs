@@ -6,12 +6,15 @@
 use bytes::Bytes;
 use dctrl_auth::Identity;
 use dctrl_consensus::{
-    BlockHeader, Certificate, Digest, Ed25519Signer, Outcome, PublicKey, Roster, RosterChain,
-    RosterStep, Timestamp, merkle, recovery,
+    Block, BlockHeader, Certificate, Digest, Ed25519Signer, Outcome, PublicKey, Roster, RosterStep,
+    Timestamp, merkle, recovery,
 };
-use dctrl_ledger::{OneByOne, query, replay};
+use dctrl_ledger::{Applied, OneByOne, query, replay};
 use dctrl_pipeline::{apply, roster_of};
-use dctrl_proto::v1::{BlockPayload, Recovery};
+use dctrl_proto::{
+    protocol_version::{NEWEST, OLDEST},
+    v1::{BlockPayload, Recovery},
+};
 use dctrl_store::{Batch, Snapshot, Store, StoreError};
 use prost::Message;
 use thiserror::Error;
@@ -30,11 +33,86 @@ pub enum RecoveryError {
     NotEntitled,
 }
 
-fn header(snapshot: &Snapshot<'_>, height: u64) -> Result<BlockHeader, RecoveryError> {
-    let header = snapshot
-        .header(height)?
-        .and_then(|bytes| BlockHeader::decode(&bytes).ok());
-    header.ok_or(RecoveryError::Damaged(height))
+pub(crate) fn damaged(height: u64) -> StoreError {
+    StoreError::Damaged {
+        what: "block",
+        number: height,
+    }
+}
+
+/// A block that no graph has ordered, with its results: a recovery or a switch.
+pub(crate) struct MadeBlock {
+    pub(crate) header: BlockHeader,
+    block: Block,
+    applied: Applied,
+    next: Roster,
+}
+
+impl MadeBlock {
+    /// Executes the block after the store's last, which `roster` is to sign. `None` if it names no new
+    /// roster.
+    pub(crate) fn execute(
+        snapshot: &Snapshot<'_>,
+        roster: &Roster,
+        transactions: Vec<Vec<u8>>,
+        made: impl FnOnce(Option<&BlockHeader>, Vec<Bytes>) -> Block,
+    ) -> Result<Option<Self>, StoreError> {
+        let last = snapshot.decoded_header(snapshot.height()?)?;
+        let block = made(
+            last.as_ref(),
+            transactions.into_iter().map(Bytes::from).collect(),
+        );
+        let applied = apply(&block, snapshot, &OneByOne);
+        let Some(next) = applied.next_roster.as_ref().and_then(roster_of) else {
+            return Ok(None);
+        };
+        let outcome = Outcome {
+            state_digest: Digest(applied.state_digest),
+            outputs_root: merkle::root(&applied.outputs),
+            next_roster: Some(next.clone()),
+        };
+        let cluster = replay::cluster(&query::meta(snapshot).cluster);
+        let previous = last.map_or(Digest::ZERO, |last| last.hash());
+        Ok(Some(Self {
+            header: block.header(&cluster, roster, previous, &outcome),
+            block,
+            applied,
+            next,
+        }))
+    }
+
+    /// Adds the block to the batch. `steps` are the changes of membership before it.
+    pub(crate) fn write(
+        self,
+        batch: &mut Batch,
+        certificate: Certificate,
+        steps: Vec<RosterStep>,
+    ) -> Result<(), StoreError> {
+        let (height, all) = (self.header.index, self.block.transactions.iter());
+        let transactions = all.map(|it| it.bytes.to_vec()).collect();
+        let payload = BlockPayload { transactions }.encode_to_vec();
+        batch
+            .block(height, payload, &self.header.encode())
+            .state(&self.applied.changes)
+            .outputs(height, &self.applied.outputs)
+            .executed(height);
+        begin_epoch(batch, certificate, self.next, steps)
+    }
+}
+
+/// Makes the last block final, and lets consensus go on after it with the roster `next`.
+pub(crate) fn begin_epoch(
+    batch: &mut Batch,
+    certificate: Certificate,
+    next: Roster,
+    mut steps: Vec<RosterStep>,
+) -> Result<(), StoreError> {
+    let (header, step) = (certificate.header.clone(), RosterStep { certificate, next });
+    batch
+        .certificate(header.index, &step.certificate.encode())
+        .roster_step(step.next.number, &step.encode());
+    steps.push(step);
+    batch.restart_log(&header, header.index, &steps)
 }
 
 /// Signs alone the blocks that were carried out and never got a certificate. Returns the hashes of
@@ -44,6 +122,7 @@ fn certify_waiting(
     signer: &Ed25519Signer,
     present: &Roster,
     batch: &mut Batch,
+    steps: &mut Vec<RosterStep>,
 ) -> Result<Vec<Digest>, RecoveryError> {
     let before = present
         .number
@@ -60,7 +139,8 @@ fn certify_waiting(
         .collect();
     let mut pinned = Vec::new();
     for height in snapshot.final_height()? + 1..=snapshot.height()? {
-        let header = header(snapshot, height)?;
+        let header = snapshot.decoded_header(height)?;
+        let header = header.ok_or(RecoveryError::Damaged(height))?;
         let roster = rosters.iter().find(|roster| roster.hash() == header.roster);
         let roster = roster.ok_or(RecoveryError::Damaged(height))?;
         pinned.extend((roster.quorum() > 1).then(|| header.hash()));
@@ -71,14 +151,17 @@ fn certify_waiting(
         batch.certificate(height, &certificate.encode());
         if roster != present && certificate.header.next_roster == present.hash() {
             let next = present.clone();
-            batch.roster_step(next.number, &RosterStep { certificate, next }.encode());
+            let step = RosterStep { certificate, next };
+            batch.roster_step(step.next.number, &step.encode());
+            steps.push(step);
         }
     }
     Ok(pinned)
 }
 
 /// Makes this node the only voter from now on. Returns the headers that everybody has to pin, which
-/// are none unless it was one of several voters.
+/// are none unless it was one of several voters. On data of a retired protocol version, the same block
+/// is also the switch: machines accept nothing but a recovery in place of blocks that they have seen.
 ///
 /// # Errors
 /// See [`RecoveryError`].
@@ -96,56 +179,22 @@ pub fn recover(
     own.ok_or(RecoveryError::NotEntitled)?;
     let roster = roster_of(&nodes).ok_or(RecoveryError::Damaged(height))?;
     let signer = Ed25519Signer::from_seed(&identity.seed());
-    let mut pinned = certify_waiting(&snapshot, &signer, &roster, &mut batch)?;
+    let mut steps = snapshot.all_roster_steps()?;
+    let mut pinned = certify_waiting(&snapshot, &signer, &roster, &mut batch, &mut steps)?;
 
-    let last = (height > 0)
-        .then(|| header(&snapshot, height))
-        .transpose()?;
-    let transactions = dctrl_ledger::recovery::transactions(asked).to_vec();
-    let bytes = transactions.iter().cloned().map(Bytes::from).collect();
-    let block = recovery::block(last.as_ref(), bytes, Timestamp::from_millis(now_ms));
-    let applied = apply(&block, &snapshot, &OneByOne);
-    let next = applied
-        .next_roster
-        .as_ref()
-        .and_then(roster_of)
-        .ok_or(RecoveryError::NotEntitled)?;
-    let outcome = Outcome {
-        state_digest: Digest(applied.state_digest),
-        outputs_root: merkle::root(&applied.outputs),
-        next_roster: Some(next.clone()),
+    let transactions = match query::meta(&snapshot).rules < OLDEST {
+        true => dctrl_ledger::switch::transactions(NEWEST, Some(asked)),
+        false => dctrl_ledger::recovery::transactions(asked).to_vec(),
     };
-    let cluster = replay::cluster(&query::meta(&snapshot).cluster);
-    let header = block.header(
-        &cluster,
-        &roster,
-        last.map_or(Digest::ZERO, |last| last.hash()),
-        &outcome,
-    );
-    pinned.extend((roster.quorum() > 1).then(|| header.hash()));
-    let certificate = recovery::certify(header, &signer, &roster, &replay::standby_keys(&nodes));
-
-    let last_record = store
-        .records()?
-        .last()
-        .transpose()?
-        .map_or(0, |(number, _)| number);
-    for record in recovery::records(last_record, &certificate, &roster, &next) {
-        batch.record(record.number, record.bytes);
-    }
-    batch
-        .prune(last_record)
-        .block(
-            block.index,
-            BlockPayload { transactions }.encode_to_vec(),
-            &certificate.header.encode(),
-        )
-        .state(&applied.changes)
-        .outputs(block.index, &applied.outputs)
-        .executed(block.index)
-        .certificate(block.index, &certificate.encode())
-        .pinned(&[snapshot.pinned()?, pinned.clone()].concat())
-        .roster_step(next.number, &RosterStep { certificate, next }.encode());
+    let made = MadeBlock::execute(&snapshot, &roster, transactions, |last, all| {
+        recovery::block(last, all, Timestamp::from_millis(now_ms))
+    })?;
+    let made = made.ok_or(RecoveryError::NotEntitled)?;
+    pinned.extend((roster.quorum() > 1).then(|| made.header.hash()));
+    let standbys = replay::standby_keys(&nodes);
+    let certificate = recovery::certify(made.header.clone(), &signer, &roster, &standbys);
+    made.write(&mut batch, certificate, steps)?;
+    batch.pinned(&[snapshot.pinned()?, pinned.clone()].concat());
     store.commit(batch)?;
     Ok(pinned)
 }
@@ -167,17 +216,7 @@ pub(crate) fn gives_way(
         if present.len() > 1 || signer != from || certificate.header.next_roster == present.hash() {
             return None;
         }
-        let first = crate::membership::roster_of(&query::genesis(snapshot)).ok()?;
-        let cluster = replay::cluster(&query::meta(snapshot).cluster);
-        let mut chain = RosterChain::new(cluster, first).pinning(snapshot.pinned().ok()?);
-        while chain.newest().number < present.number {
-            let steps = snapshot.roster_steps(chain.newest().number).ok()?.steps;
-            steps.first()?;
-            for step in &steps {
-                let step = RosterStep::decode(step).ok()?;
-                chain.advance(&step.certificate, step.next).ok()?;
-            }
-        }
+        let chain = snapshot.roster_chain().ok()?;
         Some(chain.gives_way_to(certificate, &replay::standby_keys(&nodes)))
     };
     judge().unwrap_or(false)

@@ -37,6 +37,8 @@ pub struct LiveViews {
     pub space: Space,
     /// What the weekly check of the store has found.
     pub damage: Findings,
+    /// What the node waits for before it can switch.
+    pub waiting_for: crate::switch::WaitingFor,
     /// The report of the last crash, if there was one.
     pub crash: CrashReport,
     /// The side chains that this node runs.
@@ -62,6 +64,7 @@ impl LiveViews {
                 .space
                 .trouble()
                 .into_iter()
+                .chain(self.waiting_for.read())
                 .chain(self.damage.sentences())
                 .chain(self.crash.trouble())
                 .chain(self.chains.troubles())

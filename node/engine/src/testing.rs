@@ -20,21 +20,21 @@ pub(crate) struct Founded {
     _folder: TempDir,
 }
 
-pub(crate) fn founded() -> Founded {
-    let [node, operator] = [(); 2].map(|()| Identity::generate().unwrap());
-    let genesis = Genesis {
+pub(crate) fn genesis(nodes: &[Identity], operator: &Identity) -> Genesis {
+    let node = |(at, node): (usize, &Identity)| Node {
+        name: ["alpha", "bravo", "charlie", "delta"][at].to_owned(),
+        key: node.public_key().to_vec(),
+        curve_key: node.curve_public().to_vec(),
+        gossip_endpoint: format!("tcp://192.0.2.{}:7000", at + 1),
+        bus_endpoint: format!("tcp://192.0.2.{}:7001", at + 1),
+        door_endpoint: format!("tcp://192.0.2.{}:7002", at + 1),
+    };
+    Genesis {
         name: "test".to_owned(),
         network: "regtest".to_owned(),
         chain_genesis_hash: vec![9; 32],
         descriptor: DESCRIPTOR.trim().to_owned(),
-        nodes: vec![Node {
-            name: "alpha".to_owned(),
-            key: node.public_key().to_vec(),
-            curve_key: node.curve_public().to_vec(),
-            gossip_endpoint: "tcp://192.0.2.1:7000".to_owned(),
-            bus_endpoint: "tcp://192.0.2.1:7001".to_owned(),
-            door_endpoint: "tcp://192.0.2.1:7002".to_owned(),
-        }],
+        nodes: (0..).zip(nodes).map(node).collect(),
         members: vec![Member {
             id: "olga".into(),
             name: "Olga".to_owned(),
@@ -57,7 +57,12 @@ pub(crate) fn founded() -> Founded {
         }),
         rules: dctrl_proto::protocol_version::NEWEST,
         ..Genesis::default()
-    };
+    }
+}
+
+pub(crate) fn founded() -> Founded {
+    let [node, operator] = [(); 2].map(|()| Identity::generate().unwrap());
+    let genesis = genesis(std::slice::from_ref(&node), &operator);
     let folder = tempfile::tempdir().unwrap();
     let store = Store::open(folder.path(), &Options::default()).unwrap();
     let mut batch = store.begin();

@@ -18,6 +18,9 @@ pub trait Application {
     /// A fatal error, which stops the node.
     type Error: From<Diverged> + From<Superseded>;
 
+    /// How its events are hashed. All nodes must agree on that, and so must their stored logs.
+    const DIGEST_KIND: PayloadDigest = PayloadDigest::OfLeaves;
+
     /// Whether this program can execute the next block.
     ///
     /// # Errors
@@ -56,12 +59,6 @@ pub trait Application {
     /// Whether this node is a standby of the present roster.
     fn is_standby(&self, _state: &dyn StateRead) -> bool {
         false
-    }
-
-    /// The digest of events in the epoch that begins with the block at `first_height`. It may depend only
-    /// on the blocks before that one.
-    fn digest_kind(&self, _state: &dyn StateRead, _first_height: u64) -> PayloadDigest {
-        PayloadDigest::OfBytes
     }
 
     /// A member that makes no events asks this node to submit a transaction.

@@ -111,7 +111,6 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
         let changed = epoch.roster.number != self.roster.number;
         self.roster = epoch.roster.clone();
         around.epoch(epoch);
-        self.note_digest_kind(around);
         let seal = self.seal.take();
         if !changed {
             return;
@@ -128,12 +127,6 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
             around.set_peers(peers);
         }
         self.note_standby(around);
-    }
-
-    pub(crate) fn note_digest_kind(&mut self, around: &W) {
-        let first_height = self.core.first_block_of_epoch();
-        let kind = self.over_state(around, |it, state| it.digest_kind(state, first_height));
-        self.core.set_digest_kind(kind);
     }
 
     pub(crate) fn note_standby(&mut self, around: &W) {

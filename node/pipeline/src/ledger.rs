@@ -1,8 +1,8 @@
 //! Connects consensus, which orders opaque bytes, to the ledger, which interprets them.
 
-use dctrl_consensus::{Block, Roster, event::PayloadDigest};
-use dctrl_ledger::{Applied, BlockInput, Signatures, StateRead, apply_with, query};
-use dctrl_proto::{protocol_version::Change, v1::NodeRoster};
+use dctrl_consensus::{Block, Roster};
+use dctrl_ledger::{Applied, BlockInput, Signatures, StateRead, apply_with};
+use dctrl_proto::v1::NodeRoster;
 
 /// Applies a block to the ledger's state.
 pub fn apply(block: &Block, state: &dyn StateRead, signatures: &dyn Signatures) -> Applied {
@@ -17,14 +17,6 @@ pub fn apply(block: &Block, state: &dyn StateRead, signatures: &dyn Signatures) 
         transactions: &transactions,
     };
     apply_with(state, &input, signatures)
-}
-
-/// The ledger's answer to [`Application::digest_kind`](crate::Application::digest_kind).
-pub fn digest_kind(state: &dyn StateRead, first_height: u64) -> PayloadDigest {
-    match Change::LeafDigests.is_in(query::protocol_version_at(state, first_height)) {
-        true => PayloadDigest::OfLeaves,
-        false => PayloadDigest::OfBytes,
-    }
 }
 
 /// Converts the ledger's roster to a consensus roster. The ledger admits no node that makes this

@@ -37,7 +37,7 @@ pub use application::{Application, Execution};
 pub use blocks::{BlockServer, serve_blocks};
 pub use crash::CRASH_POINTS;
 pub use history::{History, Unusable};
-pub use ledger::{apply, digest_kind, roster_of};
+pub use ledger::{apply, roster_of};
 pub use pipeline::{Pipeline, Rules};
 pub use restore::{Restored, restore};
 pub use surroundings::{Archive, Batch, Clock, Disk, Network, Part, Question, Surroundings, Watch};

@@ -79,7 +79,7 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
     pub fn start(&mut self, around: &mut W) -> Result<(), A::Error> {
         around.refresh(self.core.summary().final_index);
         self.note_standby(around);
-        self.note_digest_kind(around);
+        self.core.set_digest_kind(A::DIGEST_KIND);
         let restored = std::mem::take(&mut self.restored);
         self.settle(around, restored)?;
         let outputs = self.step(around, Input::Wake);

@@ -14,6 +14,7 @@ pub mod plan;
 pub mod replay;
 pub mod revocations;
 mod rewind;
+pub mod switch;
 pub mod void;
 
 use std::{fs, path::PathBuf};

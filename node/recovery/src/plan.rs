@@ -124,7 +124,7 @@ pub fn rewind(config: &Config, gateway: &Gateway) -> anyhow::Result<Plan> {
         });
     }
     ensure!(
-        gateway.store.snapshot().first_block()? <= 1,
+        super::rewind::is_possible(&gateway.store.snapshot(), dctrl_host::clock::now_ms())?,
         t!("plan-this-server-no-longer")
     );
     let (now_ms, last_ms) = (dctrl_host::clock::now_ms(), gateway.status()?.time_ms);

@@ -2,15 +2,13 @@
 
 use std::{fs, path::PathBuf};
 
-use anyhow::{Context as _, bail};
+use anyhow::{Context as _, bail, ensure};
 use dctrl_auth::Identity;
-use dctrl_consensus::BlockHeader;
 use dctrl_engine::{boot, membership::Membership};
 use dctrl_host::{clock, process::Watchdog};
-use dctrl_proto::v1::{BlockPayload, FinalBlock};
+use dctrl_proto::v1::FinalBlock;
 use dctrl_settings::Config;
 use dctrl_store::{Options, Snapshot, Store};
-use prost::Message;
 
 use crate::replay;
 
@@ -22,19 +20,38 @@ fn folder(config: &Config) -> PathBuf {
 
 /// The block at this height, unless it is not final or later than `until_ms`.
 fn block(old: &Snapshot<'_>, height: u64, until_ms: u64) -> anyhow::Result<Option<FinalBlock>> {
-    let (Some(header), Some(certificate)) = (old.header(height)?, old.certificate(height)?) else {
+    let is_kept = height <= old.final_height()?
+        && (old.decoded_header(height)?).is_some_and(|it| it.time.as_millis() <= until_ms);
+    let Some(block) = old.full_block(height, false)?.filter(|_| is_kept) else {
         return Ok(None);
     };
-    if BlockHeader::decode(&header)?.time.as_millis() > until_ms {
-        return Ok(None);
+    ensure!(!block.transactions.is_empty(), "block {height} is not kept");
+    Ok(Some(block))
+}
+
+/// Whether the blocks up to this time can be executed again, from the genesis or from the base.
+pub(super) fn is_possible(old: &Snapshot<'_>, until_ms: u64) -> anyhow::Result<bool> {
+    if !old.needs_base() {
+        return Ok(old.first_block()? <= 1);
     }
-    let payload = old
-        .block(height)?
-        .with_context(|| format!("block {height} is not kept"))?;
-    Ok(Some(FinalBlock {
-        certificate,
-        transactions: BlockPayload::decode(payload.as_slice())?.transactions,
+    let final_height = old.final_height()?;
+    Ok(old.base()?.is_some_and(|base| {
+        base.header().time.as_millis() <= until_ms && base.header().index <= final_height
     }))
+}
+
+/// Copies the blocks that cannot be executed any more, and the state after them.
+fn copy_base(old: &Snapshot<'_>, new: &Store) -> anyhow::Result<()> {
+    let mut base = old.base()?.context("there is no state to replay from")?;
+    let mut transfer = new.transfer(&old.all_roster_steps()?)?;
+    let mut watchdog = Watchdog::default();
+    for height in old.first_to_transfer()?..=base.header().index {
+        let block = old.full_block(height, true)?;
+        transfer.add(block.with_context(|| format!("block {height} is not kept"))?)?;
+        watchdog.turn();
+    }
+    transfer.finish(&mut base)?;
+    Ok(new.keep_base()?)
 }
 
 /// A second name of the backup from before the last rewind, which can be told beforehand.
@@ -57,6 +74,13 @@ pub(super) fn replay(config: &Config) -> anyhow::Result<()> {
     let membership = Membership::load(&config.genesis, &Identity::load(&config.key)?, true)?;
     boot::prepare_store(&new, &super::with_pins(membership, &old)?)?;
     let (until_ms, mut watchdog) = (clock::now_ms(), Watchdog::default());
+    ensure!(
+        is_possible(&old.snapshot(), until_ms)?,
+        "the old blocks are not kept"
+    );
+    if old.snapshot().needs_base() {
+        copy_base(&old.snapshot(), &new)?;
+    }
     loop {
         let (first, snapshot) = (new.snapshot().height()? + 1, old.snapshot());
         let blocks = (first..first + BLOCKS_PER_BATCH)

@@ -19,17 +19,17 @@ use tokio::{
 };
 use tonic::transport::{Certificate, ClientTlsConfig, Endpoint};
 
-use super::{ReadOnly, progress};
+use super::{ReadOnly, base, progress};
 
 const PAUSE: Duration = Duration::from_secs(1);
 /// A node that returns no blocks is skipped for this many times as long as its answer took.
 const REST_TIMES: u32 = 5;
-const TIMEOUT: Duration = Duration::from_secs(60);
+pub(super) const TIMEOUT: Duration = Duration::from_secs(60);
 /// As much as gRPC can carry: a dishonest node can get a very long block ordered, and that must
 /// not end every replay.
 const ANSWER_BYTES_MAX: usize = u32::MAX as usize;
 
-type Client = HistoryClient<NodeChannel>;
+pub(super) type Client = HistoryClient<NodeChannel>;
 
 pub(super) struct Mirror {
     store: Store,
@@ -110,7 +110,10 @@ impl Mirror {
                 continue;
             }
             let trouble = match client
-                .get_blocks(GetBlocksRequest { after_height })
+                .get_blocks(GetBlocksRequest {
+                    after_height,
+                    with_outputs: false,
+                })
                 .await
                 .map(tonic::Response::into_inner)
             {
@@ -119,6 +122,10 @@ impl Mirror {
                     "it keeps blocks from {} on only",
                     page.first_height
                 )),
+                Ok(page) if self.store.snapshot().needs_switch()? => {
+                    let (store, node) = (self.store.clone(), client.clone());
+                    spawn_blocking(move || base::copy(&store, node, page.base_height)).await??
+                }
                 Ok(page) => {
                     let store = self.store.clone();
                     spawn_blocking(move || replay::apply(&store, page.blocks))

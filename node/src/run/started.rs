@@ -118,6 +118,8 @@ impl Parts {
                 "node.too_old",
                 "this node's program is too old to take part; ask another one",
             );
+        } else if self.waits {
+            return;
         } else if !is_shut_out {
             return tracing::error!("the pipeline has ended; stopping");
         }
@@ -253,8 +255,9 @@ impl Parts {
             self.renewal.instance,
             &operations.restarter(),
         )?;
-        // A node that is shut out must not send emails or webhooks about blocks that no longer count.
-        if dctrl_recovery::shut_out(&self.config).is_none() {
+        // A node that is shut out must not send emails or webhooks about blocks that no longer count,
+        // and one that waits for a switch could not record that it has.
+        if !self.waits && dctrl_recovery::shut_out(&self.config).is_none() {
             jobs.extend(starter.jobs(self.vault.as_ref(), services, &working.hosting)?);
         }
         Ok(Started {
@@ -294,10 +297,10 @@ impl Started {
         dctrl_host::process::ready();
         let (operations, config) = (self.operations.clone(), self.parts.config.clone());
         let is_shut_out = dctrl_recovery::shut_out(&config).is_some();
-        let restarts = tokio::select! {
-        () = stop => { tracing::info!("stopping"); dctrl_host::process::stopping(); false }
-        () = operations.restart.notified() => true,
-        () = self.parts.failed(is_shut_out) => false,
+        let (restarts, is_stopped) = tokio::select! {
+        () = stop => { tracing::info!("stopping"); dctrl_host::process::stopping(); (false, true) }
+        () = operations.restart.notified() => (true, false),
+        () = self.parts.failed(is_shut_out) => (false, false),
         };
         match self.stop().await {
             Err(RunError::Engine(EngineError::Pipeline(PipelineError::Superseded(by))))
@@ -310,6 +313,13 @@ impl Started {
                 }
                 .write(&config)
                 .map_err(|error| RunError::Recovery(error.into()))?;
+                Err(RunError::Restart)
+            }
+            Err(RunError::Engine(EngineError::Pipeline(PipelineError::Switched))) => {
+                tracing::info!("{}", PipelineError::Switched);
+                if is_stopped {
+                    return Ok(());
+                }
                 Err(RunError::Restart)
             }
             Ok(())

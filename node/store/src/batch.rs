@@ -141,7 +141,20 @@ impl Batch {
         self.put(columns::HEADERS, &number_key(height), header)
     }
 
-    fn put(&mut self, family: &'static str, key: &[u8], value: &[u8]) -> &mut Self {
+    pub(crate) fn store(&self) -> &Store {
+        &self.store
+    }
+
+    pub(crate) fn first_certificate(&self) -> Option<u64> {
+        self.certificates.first().copied()
+    }
+
+    /// Removes everything of these heights that is stored, or has been added so far.
+    pub(crate) fn forget(&mut self, heights: std::ops::Range<u64>) {
+        (self.store).forget_blocks(&mut self.changes, heights.start, heights.end);
+    }
+
+    pub(crate) fn put(&mut self, family: &'static str, key: &[u8], value: &[u8]) -> &mut Self {
         self.changes.put_cf(self.store.family(family), key, value);
         self
     }
@@ -250,7 +263,12 @@ impl Parts {
     }
 }
 
-fn follows(what: &'static str, last: u64, next: u64, found: u64) -> Result<(), StoreError> {
+pub(crate) fn follows(
+    what: &'static str,
+    last: u64,
+    next: u64,
+    found: u64,
+) -> Result<(), StoreError> {
     if found == next {
         Ok(())
     } else {

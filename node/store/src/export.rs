@@ -370,7 +370,7 @@ fn height_of(name: &str) -> Option<u64> {
     whole.then(|| name.parse().ok()).flatten()
 }
 
-fn at(path: &Path) -> impl Fn(io::Error) -> StoreError {
+pub(crate) fn at(path: &Path) -> impl Fn(io::Error) -> StoreError + use<> {
     let folder = path.to_owned();
     move |source| StoreError::Folder {
         folder: folder.clone(),

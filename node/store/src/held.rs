@@ -74,6 +74,7 @@ impl Store {
             hold_segment(&file, used, &to).map_err(at(&file))?;
         }
         drop(writer);
+        self.link_base(&folder)?;
         Ok(held)
     }
 }

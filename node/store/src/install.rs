@@ -14,9 +14,11 @@ use dctrl_consensus::{BlockHeader, Digest};
 use dctrl_ledger::StateDigest;
 use rocksdb::{Direction, IteratorMode, WriteBatch};
 
+use crate::batch::Parts;
 use crate::columns::{self, number_key};
 use crate::error::{StoreError, damaged, read_error};
-use crate::limits::{INSTALL_BATCH_BYTES, STATE_CHUNK_BYTES, STATE_KEY_BYTES_MAX};
+use crate::journal::Long;
+use crate::limits::{INSTALL_BATCH_BYTES, STATE_CHUNK_BYTES};
 use crate::manifest::{Front, read_entry};
 use crate::store::Store;
 
@@ -176,7 +178,8 @@ impl StateInstall {
     pub fn abandon(self) -> Result<(), StoreError> {
         let mut changes = WriteBatch::default();
         self.forget_chunks(&mut changes);
-        self.forget_state(&mut changes, self.other());
+        self.store
+            .forget_state(&mut changes, self.store.other_state());
         self.store.write_aside(changes)?;
         dctrl_host::crash::point("store.install.abandoned");
         Ok(())
@@ -199,9 +202,9 @@ impl StateInstall {
     /// Writes the entries of all chunks to the other state. Returns their
     /// digest, or nothing if they are no state.
     fn unpack(&self) -> Result<Option<Digest>, StoreError> {
-        let other = self.other();
+        let other = self.store.other_state();
         let mut changes = WriteBatch::default();
-        self.forget_state(&mut changes, other);
+        self.store.forget_state(&mut changes, other);
         let mut digest = StateDigest::default();
         let mut open: Vec<u8> = Vec::with_capacity(2 * STATE_CHUNK_BYTES);
         let mut last: Option<Vec<u8>> = None;
@@ -248,22 +251,10 @@ impl StateInstall {
         Ok(digest.finish().filter(|_| open.is_empty()).map(Digest))
     }
 
-    /// The column family that does not hold the present state.
-    fn other(&self) -> &'static str {
-        let live = self.store.live().state;
-        columns::STATES[usize::from(live == columns::STATES[0])]
-    }
-
     fn forget_chunks(&self, changes: &mut WriteBatch) {
         let chunks = self.store.family(columns::CHUNKS);
         changes.delete_range_cf(chunks, number_key(0), number_key(u64::MAX));
         changes.delete_cf(self.store.family(columns::META), columns::STAGED_KEY);
-    }
-
-    fn forget_state(&self, changes: &mut WriteBatch, state: &'static str) {
-        // Above every key that an entry may have.
-        let end = [u8::MAX; STATE_KEY_BYTES_MAX + 1];
-        changes.delete_range_cf(self.store.family(state), &[][..], &end[..]);
     }
 }
 
@@ -295,7 +286,6 @@ impl CheckedState {
         changes.put_cf(meta, columns::EXECUTED_KEY, key);
         changes.put_cf(meta, columns::FIRST_BLOCK_KEY, next);
         install.forget_chunks(&mut changes);
-        install.forget_state(&mut changes, store.live().state);
         let mut roster = store.writer().tip.roster;
         for (number, step) in seal.roster_steps {
             if *number == roster + 1 {
@@ -310,7 +300,16 @@ impl CheckedState {
             let key = number_key(*number);
             changes.put_cf(store.family(columns::ROSTERS), key, step);
         }
-        store.swap_state(changes, seal.record, |tip| {
+        let record = seal.record.map(|(number, bytes)| Long {
+            number,
+            bytes: bytes.to_vec(),
+        });
+        let parts = Parts {
+            changes,
+            records: Vec::from_iter(record),
+            ..Parts::default()
+        };
+        store.swap_state(parts, |tip| {
             tip.executed = Some(height);
             tip.certificate = height;
             tip.first_block = height + 1;

@@ -20,18 +20,20 @@
 //! digest covers the state.
 //!
 //! [`Store::checkpoint`] keeps the state at the end of an epoch for peers to fetch, and
-//! [`Store::install`] installs a state fetched from a peer.
+//! [`Store::install`] installs a state fetched from a peer. Blocks of a retired protocol version
+//! cannot be executed, so a [`Transfer`] copies them together with a [`StateFile`].
 //!
 //! An open store can be paused for a backup ([`Store::hold`]).
 //!
 //! A closed store can be checked as a whole ([`check`]), and set aside if it is damaged
 //! ([`set_aside`]). An open one is checked incrementally ([`Scrub`]).
 //!
-//! The store does not interpret the bytes, except for an output's topic and, in [`check`], a
-//! block's proof. It does not decide what may be pruned, and repairs nothing: a node with a damaged
+//! The store does not interpret the bytes, except for an output's topic and, in [`check`] and
+//! a transfer, a block's proof. It does not decide what may be pruned, and repairs nothing: a node with a damaged
 //! disk is rebuilt from its peers.
 
 mod aside;
+mod base;
 mod batch;
 pub mod check;
 mod columns;
@@ -40,6 +42,7 @@ mod error;
 mod export;
 mod frames;
 mod held;
+mod history;
 mod install;
 mod journal;
 mod leaves;
@@ -54,7 +57,9 @@ mod queue_heads;
 mod records;
 mod scrub;
 mod snapshot;
+mod state_file;
 mod store;
+mod transfer;
 
 pub use aside::{Extent, aside_folder, set_aside};
 pub use batch::{Batch, Part};
@@ -70,5 +75,6 @@ pub use log::Records;
 pub use options::Options;
 pub use scrub::{Scrub, Scrubbed};
 pub use snapshot::{RosterSteps, Snapshot, when_unreadable};
-
+pub use state_file::{Row, StateDraft, StateFile};
 pub use store::{Retention, Store};
+pub use transfer::{Transfer, TransferError};

@@ -47,6 +47,12 @@ pub const STATE_KEY_BYTES_MAX: usize = 4096;
 /// Bytes of entries that are written at once while a state is taken over.
 pub(crate) const INSTALL_BATCH_BYTES: usize = 1024 * 1024;
 
+/// Bytes of final blocks that a transfer writes at once.
+pub(crate) const TRANSFER_BATCH_BYTES: usize = 16 << 20;
+
+/// Bytes of blocks that a transfer holds in memory because they are not final. An epoch orders 48 MiB.
+pub(crate) const TRANSFER_TAIL_BYTES_MAX: usize = 256 << 20;
+
 /// States of seals that are kept for peers: the newest, and the one before,
 /// which some peer may just be fetching.
 pub const EXPORTS_KEPT: usize = 2;

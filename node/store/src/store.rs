@@ -10,13 +10,13 @@ use std::thread;
 use dctrl_ledger::Cache;
 use rocksdb::{ColumnFamily, DB, FlushOptions, WriteBatch};
 
-use crate::batch::{Batch, Part, Parts};
+use crate::batch::{Batch, Part, Parts, follows};
 use crate::columns::{self, JOURNAL, family, number_key};
 use crate::error::{StoreError, damaged};
 use crate::frames::OpenRows;
 use crate::held;
-use crate::journal::{self, BlockRow, Journal, Long, Segments, entry_bytes, journal_error};
-use crate::limits::{BATCH_RESERVED_BYTES_MAX, UNFLUSHED_SEGMENTS_MAX};
+use crate::journal::{self, BlockRow, Journal, Segments, entry_bytes, journal_error};
+use crate::limits::{BATCH_RESERVED_BYTES_MAX, STATE_KEY_BYTES_MAX, UNFLUSHED_SEGMENTS_MAX};
 use crate::log::Records;
 use crate::migrate;
 use crate::open::{
@@ -200,15 +200,26 @@ impl Store {
         self.tidy(&mut writer)
     }
 
-    /// Makes the other state the present one, together with `changes`, the
-    /// record behind the last one, and the tip that `next` makes, in one synced
-    /// write.
+    /// The column family that does not hold the present state.
+    pub(crate) fn other_state(&self) -> &'static str {
+        columns::STATES[usize::from(self.live().state == columns::STATES[0])]
+    }
+
+    pub(crate) fn forget_state(&self, changes: &mut WriteBatch, state: &'static str) {
+        // Above every key that an entry may have.
+        let end = [u8::MAX; STATE_KEY_BYTES_MAX + 1];
+        changes.delete_range_cf(self.family(state), &[][..], &end[..]);
+    }
+
+    /// Makes the other state the present one, together with `parts` and the tip that `next` makes,
+    /// in one synced write.
     pub(crate) fn swap_state(
         &self,
-        mut changes: WriteBatch,
-        record: Option<(u64, &[u8])>,
+        mut parts: Parts,
         next: impl FnOnce(&mut Tip),
     ) -> Result<(), StoreError> {
+        self.forget_state(&mut parts.changes, self.live().state);
+        parts.queued = None;
         // What the journal does not have must be in RocksDB's files first.
         dctrl_host::crash::point("store.swap.before_flush");
         self.flush_now()?;
@@ -220,23 +231,16 @@ impl Store {
         // Nobody takes a snapshot between the write and the change of name.
         let mut live = self.0.live.write().unwrap_or_else(PoisonError::into_inner);
         let other = u8::from(live.state == columns::STATES[0]);
-        changes.put_cf(self.family(columns::META), columns::LIVE_KEY, [other]);
-        let mut parts = Parts {
-            changes,
-            ..Parts::default()
-        };
-        if let Some((number, bytes)) = record {
-            let last = writer.tip.record;
-            if number != last + 1 {
-                let (what, found) = ("record", number);
-                return Err(StoreError::Order { what, last, found });
-            }
-            let bytes = bytes.to_vec();
-            parts.records.push(Long { number, bytes });
+        let meta = self.family(columns::META);
+        parts.changes.put_cf(meta, columns::LIVE_KEY, [other]);
+        let mut last = writer.tip.record;
+        for record in &parts.records {
+            follows("record", last, last + 1, record.number)?;
+            last += 1;
         }
         self.write(&mut writer, parts)?;
         dctrl_host::crash::point("store.swap.written");
-        writer.tip.record += u64::from(record.is_some());
+        writer.tip.record = last;
         next(&mut writer.tip);
         live.state = columns::STATES[usize::from(other)];
         live.generation += 1;

@@ -4,7 +4,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use dctrl_consensus::{Block, Roster, event::PayloadDigest};
+use dctrl_consensus::{Block, Roster};
 use dctrl_ledger::{ChangeSet, StateRead};
 use dctrl_pipeline::{Application, Execution};
 
@@ -78,14 +78,6 @@ impl Application for Toy {
     fn peers(&self, state: &dyn StateRead) -> Option<Vec<Seat>> {
         let members = read(state)?.roster;
         Some(self.setting.people.seats_of(&members))
-    }
-
-    /// Each run with a second epoch goes through the upgrade.
-    fn digest_kind(&self, _state: &dyn StateRead, first_height: u64) -> PayloadDigest {
-        match first_height {
-            1 => PayloadDigest::OfBytes,
-            _ => PayloadDigest::OfLeaves,
-        }
     }
 
     fn taken_over(&mut self, _height: u64, state: &dyn StateRead) {

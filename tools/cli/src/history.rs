@@ -52,7 +52,7 @@ pub(crate) async fn any<T>(
     Err(last)
 }
 
-/// Of all nodes one that has the first block, and of those the one that says it has the most.
+/// Of all nodes one that has what a replay needs, and of those the one that says it has the most.
 pub(crate) async fn fullest(context: &Context) -> Result<(FinalBlocks, History), Failure> {
     let (mut all, mut last) = (
         Vec::new(),
@@ -68,6 +68,7 @@ pub(crate) async fn fullest(context: &Context) -> Result<(FinalBlocks, History),
     let best = all.into_iter().max_by_key(|(page, _)| {
         (
             page.final_height > 0,
+            page.base_height > 0,
             page.first_height <= 1,
             page.final_height,
         )

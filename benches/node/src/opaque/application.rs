@@ -4,7 +4,7 @@
 use std::sync::mpsc::SyncSender;
 
 use bytes::Bytes;
-use dctrl_consensus::{Block, Digest, NodeIndex, Origin, crypto::sha256, event::PayloadDigest};
+use dctrl_consensus::{Block, Digest, NodeIndex, Origin, crypto::sha256};
 use dctrl_engine::{
     admission::Admission,
     boot::BootError,
@@ -146,11 +146,6 @@ impl Application for Opaque {
             deferred: Vec::new(),
             notice: self.notice(block, self.digest, block.transactions.len(), Vec::new()),
         }
-    }
-
-    /// As in a federation of the newest protocol version.
-    fn digest_kind(&self, _state: &dyn StateRead, _first_height: u64) -> PayloadDigest {
-        PayloadDigest::OfLeaves
     }
 
     fn durable(&mut self, height: u64, notice: Notice) {

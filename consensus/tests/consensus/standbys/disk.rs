@@ -125,7 +125,10 @@ impl Disk {
             self.certificates.push(certificate);
         }
         let certificate = self.certificates.last().unwrap();
-        self.log = recovery::records(self.last_record(), certificate, &before, &self.roster).into();
+        let (header, next) = (&certificate.header, self.roster.clone());
+        let certificate = certificate.clone();
+        let steps = [dctrl_consensus::RosterStep { certificate, next }];
+        self.log = recovery::records(self.last_record(), header, header.index, &before, &steps);
         &self.certificates[first..]
     }
 }

@@ -14,7 +14,7 @@ use dctrl_net::gossip::Gossip;
 use dctrl_pipeline::{Pipeline, Restored, Rules, Superseded};
 
 use super::{Around, Command, Ordered, PipelineError};
-use crate::checker::Checker;
+use crate::{checker::Checker, switch};
 
 /// Commands taken before outputs are performed: bounds how long the first of
 /// them waits.
@@ -31,6 +31,8 @@ pub(crate) struct Driver<A: Ordered> {
     pub(super) pipeline: Pipeline<A, Around>,
     pub(super) around: Around,
     pub(super) checker: Checker,
+    /// Answers nodes that wait for a switch.
+    pub(super) switch_server: switch::Server,
     /// Commands or messages are left that nothing else wakes for.
     pub(super) more: bool,
     /// When a peer's messages may be taken that its budget keeps back.
@@ -52,6 +54,7 @@ impl<A: Ordered> Driver<A> {
     ) -> Self {
         Self {
             pipeline: Pipeline::new(restored, application, rules, &around),
+            switch_server: switch::Server::new(around.store.clone(), around.gossip.outlet()),
             around,
             checker,
             more: false,

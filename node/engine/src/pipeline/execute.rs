@@ -5,10 +5,10 @@ use std::any::Any;
 
 use bytes::Bytes;
 use dctrl_api::Progress;
-use dctrl_consensus::{Block, Digest, PublicKey, Transaction, event::PayloadDigest};
+use dctrl_consensus::{Block, Digest, PublicKey, Transaction};
 use dctrl_ledger::{Signatures, StateRead, query};
 use dctrl_net::gossip::Peer;
-use dctrl_pipeline::{Application, Execution, apply, digest_kind, roster_of};
+use dctrl_pipeline::{Application, Execution, apply, roster_of};
 use dctrl_proto::{
     protocol_version::NEWEST,
     v1::{Receipt, SignedAction},
@@ -98,10 +98,6 @@ impl Application for LedgerApplication {
         query::roster(state)
             .with_key(&self.me.0)
             .is_some_and(|own| own.is_standby)
-    }
-
-    fn digest_kind(&self, state: &dyn StateRead, first_height: u64) -> PayloadDigest {
-        digest_kind(state, first_height)
     }
 
     fn entrusted(&mut self, from: PublicKey, transaction: &[u8]) {

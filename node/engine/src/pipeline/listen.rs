@@ -10,7 +10,7 @@ use dctrl_consensus::{
 use dctrl_pipeline::Superseded;
 
 use super::{Driver, Ordered, PipelineError};
-use crate::checker::Left;
+use crate::{checker::Left, switch::Body};
 
 /// An event that took longer was not sent when it was made.
 const ARRIVAL_MAX: Duration = Duration::from_secs(1);
@@ -23,7 +23,10 @@ impl<A: Ordered> Driver<A> {
     pub(super) fn listen(&mut self) -> Result<(), PipelineError> {
         let timeout = self.timeout();
         let inbox = self.checker.inbox();
-        let mut deliver = |from, bytes| inbox.put(from, bytes);
+        let mut deliver = |from, bytes: Vec<u8>| match Body::kind(&bytes) {
+            Some(_) => self.switch_server.put(from, bytes),
+            None => inbox.put(from, bytes),
+        };
         Ok(self.around.gossip.turn(timeout, &mut deliver)?)
     }
 

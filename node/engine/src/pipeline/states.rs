@@ -348,7 +348,7 @@ impl Worker {
             let first = self.store.first_to_keep(self.keep_blocks, final_height)?;
             self.store.prune_blocks(oldest.min(first))?;
         }
-        Ok(())
+        self.store.keep_base()
     }
 
     fn lock<T>(&self, work: impl FnOnce(&mut Vec<Offered>) -> T) -> T {

@@ -4,7 +4,9 @@ use std::{path::Path, sync::Arc};
 
 use anyhow::Context as _;
 use dctrl_auth::Identity;
-use dctrl_consensus::{Block, Config as CoreConfig, Digest, Ed25519Signer, PublicKey};
+use dctrl_consensus::{
+    Block, Config as CoreConfig, Digest, Ed25519Signer, PublicKey, event::PayloadDigest,
+};
 use dctrl_host::settings::Detours;
 use dctrl_ledger::{BlockInput, StateRead, replay, side};
 use dctrl_net::{
@@ -47,6 +49,9 @@ impl Application for Ledger {
     type Notice = ();
     type Peer = Peer;
     type Error = PipelineError;
+
+    // A side chain has no protocol versions, so it keeps the digests that it began with.
+    const DIGEST_KIND: PayloadDigest = PayloadDigest::OfBytes;
 
     fn execute(&mut self, block: &Block, state: &dyn StateRead) -> Execution<()> {
         let transactions: Vec<&[u8]> = block

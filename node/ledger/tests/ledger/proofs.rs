@@ -154,6 +154,7 @@ fn no_changed_byte_of_a_block_is_carried_out() {
     let block = |header| FinalBlock {
         certificate: signed(header, &roster, &NODES[..3]).encode(),
         transactions: all.log.last().unwrap().1.clone(),
+        ..FinalBlock::default()
     };
     let (right, next) = (block(all.header(&roster)), |block: &FinalBlock| {
         replay::next(&before, Digest::ZERO, block, &[])

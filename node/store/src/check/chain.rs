@@ -211,6 +211,9 @@ fn state(snapshot: &Snapshot<'_>, height: u64, report: &mut Report) {
 
 /// The states that are kept for peers.
 fn exports(store: &Store, snapshot: &Snapshot<'_>, report: &mut Report) {
+    if let Some(mut base) = report.keep(EXPORTS, 0, snapshot.base()).flatten() {
+        report.keep(EXPORTS, base.header().index, base.check());
+    }
     let Some(heights) = report.keep(EXPORTS, 0, store.exports()) else {
         return;
     };

@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use dctrl_consensus::crypto::sha256;
-use dctrl_consensus::{Block, Digest, event::PayloadDigest};
+use dctrl_consensus::{Block, Digest};
 use dctrl_ledger::{Applied, StateRead, query};
-use dctrl_pipeline::{Application, Execution, apply, digest_kind};
+use dctrl_pipeline::{Application, Execution, apply};
 use dctrl_proto::action::action_id;
 use dctrl_proto::v1::SignedAction;
 use prost::Message;
@@ -85,10 +85,6 @@ impl Application for Ledger {
 
     fn durable(&mut self, height: u64, (): ()) {
         self.acknowledged = height;
-    }
-
-    fn digest_kind(&self, state: &dyn StateRead, first_height: u64) -> PayloadDigest {
-        digest_kind(state, first_height)
     }
 
     fn taken_over(&mut self, _height: u64, _state: &dyn StateRead) {}

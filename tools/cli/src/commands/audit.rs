@@ -3,6 +3,7 @@
 
 mod coins;
 mod log;
+mod replay;
 
 use std::path::PathBuf;
 
@@ -40,7 +41,7 @@ pub struct AuditArgs {
 #[derive(Serialize)]
 struct Report {
     ok: bool,
-    log: log::Checked,
+    log: replay::Checked,
     accounts: Vec<Account>,
     tab: Option<Tab>,
     /// Missing if no bitcoin backend was named.
@@ -91,10 +92,11 @@ fn tab(state: &MemoryState, member_id: &str) -> Result<Tab, Failure> {
 /// # Errors
 /// [`Failure::Unverified`] for a log that is wrong, and [`Failure::AlreadyPrinted`] for other findings.
 pub async fn run(context: &mut Context, args: AuditArgs) -> Result<(), Failure> {
-    let (state, log) = match &args.from {
+    let replay = match &args.from {
         Some(file) => log::of_file(context, file)?,
         None => log::of_nodes(context, args.keep.as_deref()).await?,
     };
+    let (state, log) = (replay.state, replay.checked);
     let mut findings = audit::full(&state)
         .err()
         .map(|it| it.problems)
@@ -124,10 +126,17 @@ pub async fn run(context: &mut Context, args: AuditArgs) -> Result<(), Failure> 
 
 fn human(it: &Report) -> String {
     let log = &it.log;
-    let how = if log.replayed {
-        "signed, and carried out again from the genesis"
-    } else {
-        "signed, and so is the state behind them. Older ones are not kept, so nothing was carried out again"
+    let how = match (log.replayed, log.certified_height) {
+        (true, 0) => "signed, and carried out again from the genesis".to_owned(),
+        (true, height) => format!(
+            "signed. The federation began with a protocol version that is retired, so the blocks up to \
+             {height} were checked by their certificates, and the later ones were carried out again"
+        ),
+        (false, _) => {
+            "signed, and so is the state behind them. No node has what a replay needs, so \
+                       nothing was carried out again"
+                .to_owned()
+        }
     };
     let owed: SignedSats = it
         .accounts

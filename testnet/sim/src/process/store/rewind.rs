@@ -42,7 +42,8 @@ impl Store {
         step: &RosterStep,
     ) -> Result<(), String> {
         let (mut batch, certificate) = (Batch::default(), &step.certificate);
-        for record in recovery::records(self.last_record, certificate, before, &step.next) {
+        let (header, steps) = (&certificate.header, std::slice::from_ref(step));
+        for record in recovery::records(self.last_record, header, header.index, before, steps) {
             batch.record(record.number, record.bytes);
         }
         let transactions = block

@@ -1,6 +1,7 @@
 //! From final blocks to the state that follows from them.
 //!
-//! A file has each block as a `FinalBlock` behind its length as 4 bytes, big-endian.
+//! A file has each block as a `FinalBlock` behind its length as 4 bytes, big-endian. If the genesis is
+//! of a retired protocol version, the `StateRows` of a node's base come first, in the same way.
 
 use std::{
     fs::File,
@@ -9,12 +10,16 @@ use std::{
 };
 
 use anyhow::Context as _;
-use dctrl_consensus::{BlockHeader, Digest, merkle};
-use dctrl_ledger::{MemoryState, StateDigest, replay};
-use dctrl_proto::v1::{FinalBlock, FinalBlocks, GetBlocksRequest, GetStateRequest};
+use dctrl_consensus::{Certificate, Roster, RosterChain};
+use dctrl_ledger::{query, replay};
+use dctrl_proto::{
+    genesis::cluster_id,
+    protocol_version::OLDEST,
+    v1::{FinalBlock, FinalBlocks, Genesis, GetBlocksRequest, GetStateRequest, StateRows},
+};
 use prost::Message;
-use serde::Serialize;
 
+use super::replay::{Replay, Rows, wrong};
 use crate::{
     context::Context,
     failure::Failure,
@@ -22,102 +27,117 @@ use crate::{
     verify::Verifier,
 };
 
-/// What was looked at.
-#[derive(Serialize)]
-pub(super) struct Checked {
-    pub(super) first_height: u64,
-    pub(super) height: u64,
-    pub(super) time_ms: u64,
-    /// Else the state is a node's, by the word of a quorum.
-    pub(super) replayed: bool,
+/// A part of a state in a file. No `FinalBlock` has this field.
+#[derive(Message)]
+struct StatePart {
+    #[prost(message, optional, tag = "15")]
+    rows: Option<StateRows>,
 }
 
-fn wrong(message: impl ToString) -> Failure {
-    Failure::Unverified {
-        rule: "audit.log",
-        message: message.to_string(),
-    }
+struct LogFile<'p> {
+    path: &'p Path,
+    reader: BufReader<File>,
 }
 
-struct Replay {
-    state: MemoryState,
-    previous: Digest,
-    pinned: Vec<Digest>,
-    checked: Checked,
+fn unread(path: &Path, error: &std::io::Error) -> Failure {
+    Failure::usage("audit.file", format!("{}: {error}", path.display()))
 }
 
-impl Replay {
-    fn new(context: &Context) -> Result<Self, Failure> {
-        let (genesis, mut state) = (context.genesis()?, MemoryState::default());
-        state.apply(
-            &dctrl_ledger::genesis(genesis)
-                .map_err(|mut all| Failure::Refused(all.swap_remove(0)))?
-                .changes,
-        );
-        let checked = Checked {
-            first_height: 1,
-            height: 0,
-            time_ms: genesis.created_at_ms,
-            replayed: true,
+impl LogFile<'_> {
+    /// The next message, which belongs before or to the block at `height`.
+    fn next<M: Message + Default>(&mut self, height: u64) -> Result<Option<M>, Failure> {
+        let rest = self.reader.fill_buf();
+        if rest.map_err(|error| unread(self.path, &error))?.is_empty() {
+            return Ok(None);
+        }
+        let mut read = || {
+            let mut length = [0; 4];
+            self.reader.read_exact(&mut length).ok()?;
+            // A damaged length must not reserve memory that the file cannot fill.
+            let (length, mut bytes) = (u64::from(u32::from_be_bytes(length)), Vec::new());
+            let read = (&mut self.reader).take(length).read_to_end(&mut bytes);
+            read.ok().filter(|read| *read as u64 == length)?;
+            M::decode(bytes.as_slice()).ok()
         };
-        Ok(Self {
-            state,
-            previous: Digest::ZERO,
-            pinned: replay::pinned(genesis),
-            checked,
-        })
+        read().map(Some).ok_or_else(|| cut_off(height))
     }
 
-    fn take(&mut self, block: &FinalBlock) -> Result<(), Failure> {
-        let (certificate, applied) =
-            replay::next(&self.state, self.previous, block, &self.pinned).map_err(wrong)?;
-        self.state.apply(&applied.changes);
-        let header = certificate.header;
-        (self.previous, self.checked.height, self.checked.time_ms) =
-            (header.hash(), header.index, header.time.as_millis());
-        Ok(())
+    fn base(&mut self, genesis: &Genesis) -> Result<Replay, Failure> {
+        let mut rows = Rows::default();
+        while rows.certificate.is_empty() {
+            let part = self.next::<StatePart>(1)?.ok_or_else(|| cut_off(1))?;
+            let message = format!(
+                "this log begins with protocol version {}, which this release no longer executes, and \
+                 has no state to replay from. Check it with the release that saved it, or save a new one",
+                genesis.rules
+            );
+            rows.add(
+                part.rows
+                    .ok_or_else(|| Failure::usage("audit.file", message))?,
+            )?;
+        }
+        Replay::from_state(genesis, rows, 1)
     }
 }
 
-pub(super) fn of_file(context: &Context, path: &Path) -> Result<(MemoryState, Checked), Failure> {
-    let unread = |error: std::io::Error| {
-        Failure::usage("audit.file", format!("{}: {error}", path.display()))
+fn cut_off(height: u64) -> Failure {
+    wrong(format!(
+        "block {height}: the file is damaged or cut off there, or is no log"
+    ))
+}
+
+/// The chain of rosters at the genesis.
+fn first_rosters(genesis: &Genesis) -> Result<RosterChain, Failure> {
+    let nodes = query::roster(&Replay::from_genesis(genesis)?.state);
+    let first = replay::committed(&nodes).ok_or_else(|| wrong("the genesis has no roster"))?;
+    let chain = RosterChain::new(replay::cluster(&cluster_id(genesis)), first);
+    Ok(chain.pinning(replay::pinned(genesis)))
+}
+
+/// Checks a block's certificate, and follows its change of membership.
+fn follow(chain: &mut RosterChain, block: &FinalBlock) -> anyhow::Result<()> {
+    let certificate = Certificate::decode(&block.certificate)?;
+    chain.verify_newest(&certificate)?;
+    if certificate.header.seals() && !chain.knows(&certificate.header.next_roster) {
+        chain.advance(&certificate, Roster::decode(&block.next_roster)?)?;
+    }
+    Ok(())
+}
+
+pub(super) fn of_file(context: &Context, path: &Path) -> Result<Replay, Failure> {
+    let reader = BufReader::new(File::open(path).map_err(|error| unread(path, &error))?);
+    let (genesis, mut file) = (context.genesis()?, LogFile { path, reader });
+    let mut replay = match genesis.rules < OLDEST {
+        true => file.base(genesis)?,
+        false => Replay::from_genesis(genesis)?,
     };
-    let (mut file, mut replay) = (
-        BufReader::new(File::open(path).map_err(unread)?),
-        Replay::new(context)?,
-    );
-    while !file.fill_buf().map_err(unread)?.is_empty() {
-        let damaged = || {
-            wrong(format!(
-                "block {}: the file is damaged or cut off there, or is no log",
-                replay.checked.height + 1
-            ))
-        };
-        let mut length = [0; 4];
-        file.read_exact(&mut length).map_err(|_| damaged())?;
-        // A damaged length must not reserve memory that the file cannot fill.
-        let (length, mut bytes) = (u64::from(u32::from_be_bytes(length)), Vec::new());
-        let read = (&mut file).take(length).read_to_end(&mut bytes).ok();
-        read.filter(|read| *read as u64 == length)
-            .ok_or_else(damaged)?;
-        let block = FinalBlock::decode(bytes.as_slice()).map_err(|_| damaged())?;
+    let mut chain = first_rosters(genesis)?;
+    while let Some(block) = file.next::<FinalBlock>(replay.checked.height + 1)? {
+        if replay.is_before_state() {
+            let height = replay.checked.height + 1;
+            follow(&mut chain, &block).map_err(|why| wrong(format!("block {height}: {why}")))?;
+        }
         replay.take(&block)?;
+    }
+    if replay.is_before_state() {
+        return Err(cut_off(replay.checked.height + 1));
     }
     if replay.checked.height == 0 {
         return Err(wrong("the file has no block"));
     }
-    Ok((replay.state, replay.checked))
+    Ok(replay)
 }
 
 async fn page(node: &mut History, after_height: u64) -> Result<Vec<FinalBlock>, Failure> {
+    let request = GetBlocksRequest {
+        after_height,
+        with_outputs: false,
+    };
     let FinalBlocks {
         blocks,
         first_height,
         ..
-    } = in_time(node.get_blocks(GetBlocksRequest { after_height }))
-        .await?
-        .into_inner();
+    } = in_time(node.get_blocks(request)).await?.into_inner();
     if first_height > after_height + 1 {
         return Err(Failure::Unreachable(
             "the node has dropped old blocks meanwhile: begin again".to_owned(),
@@ -132,126 +152,92 @@ async fn page(node: &mut History, after_height: u64) -> Result<Vec<FinalBlock>, 
     Ok(blocks)
 }
 
-pub(super) async fn of_nodes(
-    context: &Context,
-    keep: Option<&Path>,
-) -> Result<(MemoryState, Checked), Failure> {
-    let mut replay = Replay::new(context)?;
-    let verifier = context.verifier()?.refreshed(&context.nodes).await;
+/// The file of `--keep`, if there is one.
+struct Kept(Option<BufWriter<File>>);
+
+impl Kept {
+    fn create(path: Option<&Path>) -> Result<Self, Failure> {
+        let create =
+            |path: &Path| File::create_new(path).with_context(|| path.display().to_string());
+        Ok(Self(path.map(create).transpose()?.map(BufWriter::new)))
+    }
+
+    fn add(&mut self, message: &impl Message) -> Result<(), Failure> {
+        if let Some(file) = &mut self.0 {
+            let bytes = message.encode_to_vec();
+            file.write_all(&u32::try_from(bytes.len()).unwrap_or(u32::MAX).to_be_bytes())?;
+            file.write_all(&bytes)?;
+        }
+        Ok(())
+    }
+}
+
+async fn signed(context: &Context, verifier: &Verifier, certificate: &[u8]) -> Result<(), Failure> {
+    verifier.prepare(&context.nodes, certificate).await;
+    verifier.certificate(certificate)?;
+    Ok(())
+}
+
+async fn state(node: &mut History, base: bool, kept: &mut Kept) -> Result<Rows, Failure> {
+    let parts = in_time(node.get_state(GetStateRequest { base })).await?;
+    let (mut parts, mut all) = (parts.into_inner(), Rows::default());
+    while let Some(rows) = in_time(parts.message()).await? {
+        let part = StatePart { rows: Some(rows) };
+        kept.add(&part)?;
+        all.add(part.rows.unwrap_or_default())?;
+    }
+    Ok(all)
+}
+
+/// Replays from the genesis, or else from a node's base. If neither is possible, it takes the node's
+/// present state, and checks the blocks that lead up to it.
+pub(super) async fn of_nodes(context: &Context, keep: Option<&Path>) -> Result<Replay, Failure> {
+    let (genesis, verifier) = (context.genesis()?, context.verifier()?);
+    let verifier = verifier.refreshed(&context.nodes).await;
     let (first, mut node) = history::fullest(context).await?;
-    let FinalBlocks {
-        first_height,
-        final_height,
-        ..
-    } = first;
-    if final_height == 0 {
+    let (first_height, mut last_height) = (first.first_height.max(1), first.final_height);
+    if last_height == 0 {
         return Err(wrong("no node has a block"));
     }
-    if first_height > 1 {
-        if keep.is_some() {
-            return Err(Failure::usage(
-                "audit.keep",
-                format!(
-                    "this node keeps blocks from {first_height} on, and a file begins with the first"
-                ),
-            ));
-        }
-        return of_state(context, &verifier, &mut node, first_height).await;
+    let from_genesis = first_height == 1 && genesis.rules >= OLDEST;
+    let base = first.base_height > 0 && genesis.rules < OLDEST;
+    if keep.is_some() && (first_height > 1 || !(from_genesis || base)) {
+        let message = match first_height {
+            1 => {
+                "no node has a state to replay from until the servers have been upgraded".to_owned()
+            }
+            _ => format!(
+                "this node keeps blocks from {first_height} on, and a file begins with the first"
+            ),
+        };
+        return Err(Failure::usage("audit.keep", message));
     }
-    let create = |path: &Path| {
-        File::create_new(path)
-            .map(BufWriter::new)
-            .with_context(|| path.display().to_string())
+    let mut kept = Kept::create(keep)?;
+    let mut replay = if from_genesis {
+        Replay::from_genesis(genesis)?
+    } else {
+        let rows = state(&mut node, base, &mut kept).await?;
+        signed(context, &verifier, &rows.certificate).await?;
+        Replay::from_state(genesis, rows, first_height)?
     };
-    let mut file = keep.map(create).transpose()?;
-    while replay.checked.height < final_height {
+    replay.checked.replayed = from_genesis || base;
+    if !replay.checked.replayed || last_height < replay.checked.certified_height {
+        last_height = replay.checked.certified_height;
+    }
+    while replay.checked.height < last_height {
         for block in page(&mut node, replay.checked.height).await? {
+            if replay.checked.height == last_height {
+                break;
+            }
+            let needs_check = replay.is_before_state();
             replay.take(&block)?;
-            if replay.checked.height == final_height {
-                // Retired keys could have signed another end of the log.
+            // Retired keys could have signed another end of the log.
+            if needs_check || replay.checked.height == last_height {
                 signed(context, &verifier, &block.certificate).await?;
             }
-            if let Some(file) = &mut file {
-                let bytes = block.encode_to_vec();
-                file.write_all(&u32::try_from(bytes.len()).unwrap_or(u32::MAX).to_be_bytes())?;
-                file.write_all(&bytes)?;
-            }
+            kept.add(&block)?;
         }
     }
-    file.as_mut().map(Write::flush).transpose()?;
-    Ok((replay.state, replay.checked))
-}
-
-async fn signed(
-    context: &Context,
-    verifier: &Verifier,
-    certificate: &[u8],
-) -> Result<BlockHeader, Failure> {
-    verifier.prepare(&context.nodes, certificate).await;
-    Ok(verifier.certificate(certificate)?.0)
-}
-
-/// If the first blocks are forgotten: the node's state, and the blocks that lead up to it.
-async fn of_state(
-    context: &Context,
-    verifier: &Verifier,
-    node: &mut History,
-    first_height: u64,
-) -> Result<(MemoryState, Checked), Failure> {
-    let (mut state, mut digest, mut certificate) =
-        (MemoryState::default(), StateDigest::default(), Vec::new());
-    let mut last = None::<Vec<u8>>;
-    let mut parts = in_time(node.get_state(GetStateRequest {}))
-        .await?
-        .into_inner();
-    while let Some(part) = in_time(parts.message()).await? {
-        for (key, value) in part.keys.into_iter().zip(part.values) {
-            if last.replace(key.clone()).is_some_and(|last| last >= key) {
-                return Err(wrong("the state's rows are out of order"));
-            }
-            digest.entry(&key, &value);
-            state.apply(&[(key, Some(value))].into());
-        }
-        certificate = part.certificate;
-    }
-    let top = signed(context, verifier, &certificate).await?;
-    if digest.finish() != Some(top.state_digest.0) {
-        return Err(wrong(format!(
-            "block {}: the state is not the one that was signed",
-            top.index
-        )));
-    }
-    let (mut height, mut previous) = (first_height - 1, None);
-    if height > top.index {
-        return Err(wrong(
-            "the state is older than the blocks that the node says it keeps",
-        ));
-    }
-    while height < top.index {
-        for block in page(node, height).await? {
-            let header = signed(context, verifier, &block.certificate).await?;
-            height += 1;
-            let follows = header.index == height
-                && previous
-                    .replace(header.hash())
-                    .is_none_or(|it| it == header.previous);
-            if !follows
-                || header.payload_root != merkle::root(&block.transactions)
-                || (height == top.index && header != top)
-            {
-                return Err(wrong(format!(
-                    "block {height}: it is not the one that was signed"
-                )));
-            }
-        }
-    }
-    Ok((
-        state,
-        Checked {
-            first_height,
-            height: top.index,
-            time_ms: top.time.as_millis(),
-            replayed: false,
-        },
-    ))
+    kept.0.as_mut().map(Write::flush).transpose()?;
+    Ok(replay)
 }

@@ -88,6 +88,7 @@ impl Federation {
             blocks.push(FinalBlock {
                 certificate,
                 transactions,
+                ..FinalBlock::default()
             });
         }
         History {
@@ -121,6 +122,7 @@ impl history_server::History for History {
             blocks: self.blocks.iter().skip(after).cloned().collect(),
             final_height: self.blocks.len() as u64,
             first_height: self.first_height,
+            base_height: 0,
         }))
     }
 

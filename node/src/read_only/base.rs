@@ -1,0 +1,69 @@
+//! Brings a copy to a node's base, if the blocks before that cannot be executed any more.
+
+use anyhow::{Context as _, ensure};
+use dctrl_consensus::Certificate;
+use dctrl_proto::v1::{GetBlocksRequest, GetStateRequest};
+use dctrl_store::{StateDraft, Store, TransferError};
+use tokio::runtime::Handle;
+
+use super::mirror::{Client, TIMEOUT};
+
+/// Copies the blocks up to the base at `height`, checked by their certificates, and then its state.
+/// It blocks. Returns the node's fault, and fails only if this computer's disk does.
+pub(super) fn copy(store: &Store, node: Client, height: u64) -> anyhow::Result<Option<String>> {
+    let Err(error) = transfer(store, node, height) else {
+        store.keep_base()?;
+        return Ok(None);
+    };
+    match error.downcast_ref() {
+        Some(TransferError::Store(_)) => Err(error),
+        _ => Ok(Some(format!("{error:#}"))),
+    }
+}
+
+fn transfer(store: &Store, mut node: Client, height: u64) -> anyhow::Result<()> {
+    ensure!(
+        height > store.snapshot().final_height()?,
+        "the federation has yet to switch from a protocol version that this release no longer executes"
+    );
+    let (runtime, mut transfer) = (Handle::current(), store.transfer(&[])?);
+    let mut last = Vec::new();
+    while transfer.next_height() <= height {
+        let request = GetBlocksRequest {
+            after_height: transfer.next_height() - 1,
+            with_outputs: true,
+        };
+        let page = runtime.block_on(node.get_blocks(request))?.into_inner();
+        ensure!(
+            !page.blocks.is_empty(),
+            "it does not give block {}",
+            transfer.next_height()
+        );
+        for block in page.blocks {
+            if transfer.next_height() <= height {
+                last.clone_from(&block.certificate);
+                transfer.add(block)?;
+                ensure!(!transfer.has_skipped(), "it leaves out blocks");
+            }
+        }
+    }
+    let last = Certificate::decode(&last)?;
+    ensure!(
+        last != Certificate::unsigned(last.header.clone()),
+        "its base is not final"
+    );
+    let path = store.index_folder().with_file_name("base.state");
+    let mut draft = StateDraft::create(&path, &last.header)?;
+    let parts = runtime.block_on(node.get_state(GetStateRequest { base: true }))?;
+    let mut parts = parts.into_inner();
+    while let Some(part) = runtime
+        .block_on(async { tokio::time::timeout(TIMEOUT, parts.message()).await })
+        .context("its base did not come in time")??
+    {
+        let mut rows = part.keys.iter().zip(&part.values);
+        rows.try_for_each(|(key, value)| draft.row(key, value))?;
+    }
+    let finished = transfer.finish(&mut draft.finish()?);
+    std::fs::remove_file(path)?;
+    Ok(finished?)
+}
