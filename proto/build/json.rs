@@ -54,6 +54,14 @@ fn field(field: &FieldDescriptor) -> String {
         }
         // A genesis file without any stays as earlier releases wrote it.
         _ if name == "pinned_headers" => format!("{name}: Style::OmittedIfEmpty"),
+        _ if matches!(
+            (field.parent_message().name(), name),
+            ("Refusal" | "RefusalArgument", "reason" | "arguments")
+                | ("SubmitReply", "refusal_proof")
+        ) =>
+        {
+            format!("{name}: Style::OmittedIfEmpty")
+        }
         _ => name.to_owned(),
     }
 }

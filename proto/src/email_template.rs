@@ -1,5 +1,6 @@
 //! The kinds of email and their templates.
 
+use crate::reason;
 use crate::v1::{MailKind, MailTemplate, Person, Refusal, RefusalCode};
 
 /// How long a node has the exclusive right to send an email that it has claimed.
@@ -188,13 +189,8 @@ impl MailTemplate {
                 .into_iter()
                 .find(|it| all.contains(it))
             {
-                let message = format!("{written} is no placeholder. Write {{{name}}}.");
-                return Err(Refusal::field(
-                    RefusalCode::Invalid,
-                    "mail.template",
-                    "text",
-                    message,
-                ));
+                let reason = reason!("mail.template/foreign_placeholder", written, name);
+                return Err(Refusal::new(RefusalCode::Invalid, reason).at("text"));
             }
         }
         Ok(())
@@ -208,21 +204,16 @@ impl MailTemplate {
             ("subject", &self.subject, SUBJECT_BYTES_MAX, ""),
             ("text", &self.text, TEXT_BYTES_MAX, "\r\n\t"),
         ] {
-            let refuse =
-                |message| Refusal::field(RefusalCode::Invalid, "mail.template", field, message);
+            let refuse = |reason| Refusal::new(RefusalCode::Invalid, reason).at(field);
             let hides = text
                 .chars()
                 .any(|sign| sign.is_control() && !breaks.contains(sign));
             if hides || text.trim_ascii().is_empty() || text.len() > most {
-                return Err(refuse(format!(
-                    "The {field} has 1 to {most} bytes, and no control characters."
-                )));
+                return Err(refuse(reason!("mail.template/length", field, most)));
             }
             fill(text, |name| known.contains(&name).then_some("")).map_err(|named| {
-                refuse(format!(
-                    "{named} is no placeholder. There are {{{}}}; and {{{{ is a brace.",
-                    known.join("}, {")
-                ))
+                let known = format!("{{{}}}", known.join("}, {"));
+                refuse(reason!("mail.template/placeholder", named, known))
             })?;
         }
         Ok(())

@@ -6,7 +6,8 @@
 //! [`receipt`], [`proof`]), numbers and dates ([`currency`], [`decimal`], [`calendar`]), [`topic`]
 //! matching, the [`protocol_version`], [`site`] roles, [`door`] access lists, [`email_template`]s,
 //! a device's [`task_list`], log [`position`]s, allowed [`webhook`] URLs, the ids of [`partner`]s
-//! and [`side`] chains, encrypted [`text`], and the JSON form of messages.
+//! and [`side`] chains, encrypted [`text`], the words of a [`refusal`], and the JSON form of
+//! messages.
 //!
 //! This crate makes no decisions: it verifies no signatures and holds no state.
 
@@ -55,6 +56,7 @@ pub mod protocol_version;
 pub mod receipt;
 #[cfg(feature = "rpc")]
 pub mod reference;
+pub mod refusal;
 mod restock;
 pub mod roster;
 mod sats;
@@ -91,5 +93,3 @@ pub mod v1 {
 
 /// The encoded `FileDescriptorSet` of the `.proto` files, with their comments and options.
 pub const DESCRIPTORS: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/descriptors.bin"));
-
-mod refusal;

@@ -5,6 +5,7 @@
 use ring::digest::{SHA256, digest};
 use serde::Deserialize;
 
+use crate::reason;
 use crate::v1::{PasskeySignIn, Refusal, RefusalCode};
 
 /// The authenticator's flags.
@@ -100,9 +101,5 @@ pub fn is_local(host: &str) -> bool {
 /// The refusal of a response that fails any check.
 #[must_use]
 pub fn unknown() -> Refusal {
-    Refusal::rule(
-        RefusalCode::Unauth,
-        "passkey.unknown",
-        "This passkey does not sign you in here. It may have been removed.",
-    )
+    Refusal::new(RefusalCode::Unauth, reason!("passkey.unknown"))
 }

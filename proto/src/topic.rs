@@ -4,6 +4,7 @@
 //! for everything. Matching is by whole segments: `site1` never matches
 //! `site10`.
 
+use crate::reason;
 use crate::v1::{Refusal, RefusalCode};
 
 /// Patterns of one inbox or webhook.
@@ -63,27 +64,16 @@ pub fn meets(pattern: &str, topic: &str) -> bool {
 /// # Errors
 /// INVALID if there are too many patterns, or one is malformed.
 pub fn check_patterns(patterns: &[String]) -> Result<(), Refusal> {
-    let refuse = |field: &str, message: String| {
-        Err(Refusal::field(
-            RefusalCode::Invalid,
-            "topic.pattern",
-            field,
-            message,
-        ))
-    };
+    let refuse = |field: &str, reason| Err(Refusal::new(RefusalCode::Invalid, reason).at(field));
     if patterns.len() > PATTERNS_MAX {
-        return refuse(
-            "topics",
-            format!("At most {PATTERNS_MAX} topics are named."),
-        );
+        return refuse("topics", reason!("topic.pattern/count", max = PATTERNS_MAX));
     }
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
     let is_segment = |one: &str| one == "*" || (!one.is_empty() && one.bytes().all(plain));
     for (at, pattern) in patterns.iter().enumerate() {
         let bare = pattern.strip_suffix('.').unwrap_or(pattern);
         if pattern.len() > TOPIC_BYTES_MAX || !bare.split('.').all(is_segment) {
-            let message = "This is no topic, such as `tab`, `vend.` or `machine.*.status`.";
-            return refuse(&format!("topics[{at}]"), message.to_owned());
+            return refuse(&format!("topics[{at}]"), reason!("topic.pattern/format"));
         }
     }
     Ok(())

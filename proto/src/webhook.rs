@@ -1,6 +1,7 @@
 //! Validates webhook URLs and tracks delivery progress.
 
 use crate::position::Cursor;
+use crate::reason;
 use crate::v1::{Refusal, RefusalCode, Webhook, WebhookReport};
 
 /// How long one node holds a webhook exclusively, after claiming it or after its last report.
@@ -21,23 +22,16 @@ pub fn check_url(url: &str) -> Result<(), Refusal> {
         .and_then(|rest| rest.split(['/', '?']).next())
         .unwrap_or_default();
     let plain = |byte: u8| byte.is_ascii_graphic() && !br#"\"<>`#"#.contains(&byte);
-    let message = if host.is_empty() {
-        "A webhook's URL begins with https:// and a host.".to_owned()
+    let reason = if host.is_empty() {
+        reason!("webhook.url/host")
     } else if host.contains('@') {
-        "The URL stands in the ledger in clear, so it takes no name or password.".to_owned()
+        reason!("webhook.url/password")
     } else if url.len() > URL_BYTES_MAX || !url.bytes().all(plain) {
-        format!(
-            "A URL has at most {URL_BYTES_MAX} signs of ASCII; write blanks, quotes and # with %."
-        )
+        reason!("webhook.url/characters", max = URL_BYTES_MAX)
     } else {
         return Ok(());
     };
-    Err(Refusal::field(
-        RefusalCode::Invalid,
-        "webhook.url",
-        "url",
-        message,
-    ))
+    Err(Refusal::new(RefusalCode::Invalid, reason).at("url"))
 }
 
 impl Webhook {

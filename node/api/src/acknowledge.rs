@@ -83,15 +83,22 @@ pub fn acknowledge(
         (true, None) => Stage::Final,
         (true, Some(_)) => Stage::Refused,
     };
+    let stored = receipt.clone().without_words();
     let proof = if is_final && question.prove {
-        proof(snapshot, &receipt)?
+        proof(snapshot, &stored)?
     } else {
         None
+    };
+    // Clients take the receipt in `proof` for a forgery unless it is equal to `receipt`.
+    let (proof, refusal_proof) = match stored == receipt {
+        true => (proof, None),
+        false => (None, proof),
     };
     Ok(Some(SubmitReply {
         stage: stage.into(),
         receipt: Some(receipt),
         proof,
+        refusal_proof,
         ..reply
     }))
 }

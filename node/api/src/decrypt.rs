@@ -7,6 +7,7 @@ use std::sync::Arc;
 use dctrl_auth::text_cipher::{Keyring, TextCipher};
 use dctrl_ledger::personal::{TextUse, Viewer};
 use dctrl_ledger::{StateRead, query};
+use dctrl_proto::refusal::look_up_recorded;
 use dctrl_proto::text::{self, ERASED, Encrypted, NOT_FOR_READER, Texts};
 use dctrl_proto::v1::{
     ContractTerms, ContractVersion, GetReportRequest, Refusal, Report, TextContent, TextKey,
@@ -92,15 +93,19 @@ impl<'s> Decryptor<'s> {
         });
     }
 
-    /// Replaces all encrypted texts of a message.
+    /// Replaces all encrypted texts of a message, and the refusals that it records by their words.
     pub fn all(&self, message: &mut impl Texts) {
-        message.texts(&mut |_, text| self.text(text));
+        message.texts(&mut |field, text| {
+            look_up_recorded(field, text);
+            self.text(text);
+        });
     }
 
     /// Removes the texts that cannot be read, and replaces the others. Neither joins the letters
     /// around it into a word, or a search for that word would reveal what it hides.
     pub(crate) fn readable(&self, message: &mut impl Texts) {
-        message.texts(&mut |_, text| {
+        message.texts(&mut |field, text| {
+            look_up_recorded(field, text);
             let space = if text::is_encrypted(text) { "" } else { " " };
             text::replace(text, |encrypted| {
                 let content = self.content(encrypted).unwrap_or_default();

@@ -39,29 +39,23 @@ pub fn owner(
         Reader::Program(key) => visibility::reaches(state, key, site_id),
         _ => *reader == Reader::Officer,
     };
-    let refuse = |message: &'static str| move || denied("reader.role", message);
+
     match (&*asked.member_id, &*asked.site_id, &*asked.machine_id) {
         ("", "", "") => match principal.split_once('/') {
             Some(("member", id)) => Ok(Owner::Member(id.into())),
             Some(("machine", id)) => Ok(Owner::Machine(id.into())),
-            _ => Err(refuse(
-                "A node or API key has no inbox: name a site or a machine.",
-            )()),
+            _ => Err(denied(reason!("reader.role/no_inbox"))),
         },
         (id, "", "") => {
-            ensure(
-                principal.strip_prefix("member/") == Some(id),
-                refuse("A member's inbox is theirs alone."),
-            )?;
+            ensure(principal.strip_prefix("member/") == Some(id), || {
+                denied(reason!("reader.role/member_inbox"))
+            })?;
             Ok(Owner::Member(id.into()))
         }
         ("", _, "") => {
             let id = &asked.site_id;
-            ensure(
-                reads(id),
-                refuse("A site's inbox takes the permission `read` there."),
-            )?;
-            sites::find(state, id).ok_or_else(|| not_found("site", "There is no such site."))?;
+            ensure(reads(id), || denied(reason!("reader.role/site_inbox")))?;
+            sites::find(state, id).ok_or_else(|| not_found(reason!("site/no_such")))?;
             Ok(Owner::Site(id.clone()))
         }
         ("", "", _) => {
@@ -69,17 +63,10 @@ pub fn owner(
             let machine = machine_records::find(state, id);
             let may = matches!(reader, Reader::Machine(own) if own == id)
                 || reads(machine.as_ref().map_or(&SiteId::NONE, |one| &one.site));
-            ensure(
-                may,
-                refuse("A machine's inbox takes the permission `read` at its site."),
-            )?;
+            ensure(may, || denied(reason!("reader.role/machine_inbox")))?;
             Ok(Owner::Machine(machine?.id))
         }
-        _ => Err(invalid(
-            "inbox.owner",
-            "",
-            "Name one: a member, a site or a machine.",
-        )),
+        _ => Err(invalid("", reason!("inbox.owner"))),
     }
 }
 
@@ -117,12 +104,14 @@ impl Owner {
             return Ok(());
         };
         topics.sort();
-        let message = format!(
-            "Nothing in this inbox has the topic `{}`. There are: {}",
-            patterns[at],
-            topics.join(" ")
-        );
-        Err(invalid("topic.unknown", format!("topics[{at}]"), message))
+        Err(invalid(
+            format!("topics[{at}]"),
+            reason!(
+                "topic.unknown",
+                pattern = patterns[at],
+                topics = topics.join(" ")
+            ),
+        ))
     }
 
     /// Whether an event with this topic belongs in this inbox.

@@ -11,6 +11,9 @@
 //! The ledger uses no clock, disk, socket, floating point, randomness or hash-map order. It reaches
 //! the outside world only through events, and hears from it only through signed actions.
 
+#[macro_use(reason)]
+extern crate dctrl_proto;
+
 /// Like `debug_assert!`, whose switch would also add the standard library's slow checks.
 macro_rules! development_assert {
     ($($arguments:tt)*) => {

@@ -243,10 +243,7 @@ fn parse(cursor: &[u8]) -> Result<(u8, Option<Vec<u8>>), Refusal> {
     let source = sources().find(|source| source.number == *number);
     match source {
         Some(source) if key.starts_with(source.table) => Ok((*number, Some(key.to_vec()))),
-        _ => {
-            let message = "The cursor is not from these facts.";
-            Err(invalid("facts.cursor", "cursor", message))
-        }
+        _ => Err(invalid("cursor", reason!("facts.cursor"))),
     }
 }
 

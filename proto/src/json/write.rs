@@ -23,7 +23,12 @@ fn object<S: Serializer>(message: &dyn Object, to: S) -> Result<S::Ok, S::Error>
     for (at, key) in layout.fields.iter().enumerate() {
         let value = message.field(at).view();
         match (&layout.styles[at], &value) {
-            (Style::OmittedIfEmpty, View::List(items)) if items.count() == 0 => {
+            (Style::OmittedIfEmpty, View::List(items) | View::Optional(items))
+                if items.count() == 0 =>
+            {
+                object.skip_field(key)
+            }
+            (Style::OmittedIfEmpty, View::Leaf(LeafView::Text(text))) if text.is_empty() => {
                 object.skip_field(key)
             }
             (Style::Named { name, .. }, View::Leaf(LeafView::I32(number))) => {

@@ -84,20 +84,29 @@ impl Rest {
     /// response that is a refusal, or else the last one.
     #[track_caller]
     pub fn act(&self, key: &Identity, action: &str, payload: &Value) -> Response {
+        match self.sign(key, action, payload) {
+            Ok(action) => self.post("actions", &json!({"action": action, "wait_for": "Final"})),
+            Err(refused) => refused,
+        }
+    }
+
+    /// Drafts and signs an action.
+    ///
+    /// # Errors
+    /// The refusal of the draft.
+    #[track_caller]
+    pub fn sign(&self, key: &Identity, action: &str, payload: &Value) -> Result<Value, Response> {
         crate::browser::untranslated::typed(&payload.to_string());
         let draft = self
             .with_header("idempotency-key", &hex::encode(fresh_request_id()))
             .post(&format!("drafts/{action}"), payload);
         if draft.status != 200 {
-            return draft;
+            return Err(draft);
         }
         let bytes = hex::decode(draft.field("sign")).expect("bytes to sign");
-        let action = json!({
-            "body": draft.field("body"),
+        Ok(json!({ "body": draft.field("body"),
             "key": hex::encode(key.public_key()),
-            "signature": hex::encode(key.sign(&bytes)),
-        });
-        self.post("actions", &json!({"action": action, "wait_for": "Final"}))
+            "signature": hex::encode(key.sign(&bytes)), }))
     }
 
     /// Opens a stream of server-sent events, which must be granted.

@@ -27,7 +27,8 @@ pub(crate) async fn check(
     reply: &mut SubmitReply,
     expires_at_ms: u64,
 ) -> Result<Option<Signatures>, Failure> {
-    let (proof, certificate) = (reply.proof.take(), std::mem::take(&mut reply.certificate));
+    let proof = reply.proof.take().or(reply.refusal_proof.take());
+    let certificate = std::mem::take(&mut reply.certificate);
     match (reply.stage(), proof) {
         (Stage::Final | Stage::Refused, Some(proof)) => {
             let verifier = context.verifier()?;
@@ -36,11 +37,13 @@ pub(crate) async fn check(
             }
             let (receipt, signatures) = certified(&verifier, &reply.action_id, &proof)?;
             let refused = receipt.refusal.is_some();
-            if reply.receipt.as_ref() != Some(&receipt)
+            if reply.receipt.clone().map(Receipt::without_words) != Some(receipt)
                 || refused != (reply.stage() == Stage::Refused)
             {
                 return Err(wrong("the node says otherwise than the federation"));
             }
+            // The node's words are not proven, so ours replace them if we know the reason.
+            reply.receipt = reply.receipt.take().map(Receipt::with_words);
             Ok(Some(signatures))
         }
         (Stage::Expired, _) if !certificate.is_empty() => {

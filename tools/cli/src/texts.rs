@@ -5,6 +5,7 @@ use std::time::Duration;
 use dctrl_auth::Identity;
 use dctrl_ledger::personal::spelling;
 use dctrl_proto::action::{Description, Payload};
+use dctrl_proto::refusal::look_up_recorded;
 use dctrl_proto::text::{self, Encrypted, TextField, Texts};
 use dctrl_proto::v1::{ActionBody, DecryptTextsRequest, EncryptTextsRequest, InvitationAccept};
 use prost::Message;
@@ -103,10 +104,12 @@ pub(crate) fn checked(
         .filter(|_| restored == expected)
 }
 
-/// Replaces the encrypted texts of a certified event, as far as a node decrypts them for the user.
+/// Replaces the encrypted texts of a certified event, as far as a node decrypts them for the user,
+/// and the refusals that it records by their words.
 pub(crate) async fn decrypt(nodes: &Nodes, event: &mut impl Texts) {
     let mut texts = Vec::new();
-    event.texts(&mut |_, text| {
+    event.texts(&mut |field, text| {
+        look_up_recorded(field, text);
         text::replace(&mut text.clone(), |encrypted| {
             texts.push(encrypted.to_string());
             String::new()

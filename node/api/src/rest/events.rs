@@ -118,7 +118,7 @@ fn event(frame: Result<BusFrame, Status>) -> Event {
     let body = BusBody::decode(frame.body.as_slice()).unwrap_or_default();
     Event::default()
         .id(format!("{}.{}", body.height, body.sub_index))
-        .data(json!({"told": body, "frame": frame}).to_string())
+        .data(json!({"told": body.with_words(), "frame": frame}).to_string())
 }
 
 #[cfg(test)]

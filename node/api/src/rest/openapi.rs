@@ -258,6 +258,12 @@ fn problem() -> Value {
             "code": {"type": "string", "description": "The same as on gRPC."},
             "rule": {"type": "string", "description": "What refused, such as `slot.stock`."},
             "field": {"type": "string", "description": "What is at fault, if one thing is."},
+            "reason": {"type": "string", "description": "The key of `detail`, if it has one."},
+            "arguments": {
+                "type": "array",
+                "description": "The data in `detail`.",
+                "items": {"$ref": "#/components/schemas/RefusalArgument"},
+            },
         },
     })
 }

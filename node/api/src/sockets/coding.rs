@@ -77,6 +77,7 @@ impl Body {
             return self.reply(frame);
         };
         let told = BusBody::decode(frame.body.as_slice()).unwrap_or_default();
+        let told = told.with_words();
         Self::Json(to_raw_value(&Decoded { frame, told }).ok())
     }
 }

@@ -57,6 +57,10 @@ pub fn answer(status: StatusCode, refusal: &Refusal) -> Response {
     if !refusal.field.is_empty() {
         problem["field"] = refusal.field.clone().into();
     }
+    if !refusal.reason.is_empty() {
+        problem["reason"] = refusal.reason.clone().into();
+        problem["arguments"] = json!(refusal.arguments);
+    }
     let mut answer = Response::new(Body::from(problem.to_string()));
     *answer.status_mut() = status;
     let headers = answer.headers_mut();

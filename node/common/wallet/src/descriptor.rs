@@ -69,8 +69,31 @@ pub enum WalletError {
         /// The key's number, from 1.
         number: usize,
         /// What is wrong with it.
-        fault: &'static str,
+        fault: KeyFault,
     },
+}
+
+/// What is wrong with a key of a descriptor.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum KeyFault {
+    /// It is for another network.
+    #[error("belongs to another network")]
+    Network,
+    /// It has no fingerprint and path.
+    #[error("lacks its origin [fingerprint/path]")]
+    Origin,
+    /// It has a hardened step after the public key.
+    #[error("has a hardened step below its public key, which nobody can derive")]
+    Hardened,
+    /// It has no wildcard.
+    #[error("does not end in /*")]
+    Wildcard,
+    /// It is a single key, or has several paths.
+    #[error("is not one extended public key")]
+    Kind,
+    /// It is listed before.
+    #[error("stands twice")]
+    Twice,
 }
 
 /// One key of the wallet: a copayer's account.
@@ -266,20 +289,14 @@ fn problems(keys: &[DescriptorPublicKey], kind: NetworkKind) -> Vec<WalletError>
     for (position, key) in keys.iter().enumerate() {
         let number = position + 1;
         let fault = match key {
-            DescriptorPublicKey::XPub(xpub) if xpub.xkey.network != kind => {
-                Some("belongs to another network")
-            }
-            DescriptorPublicKey::XPub(xpub) if xpub.origin.is_none() => {
-                Some("lacks its origin [fingerprint/path]")
-            }
-            DescriptorPublicKey::XPub(xpub) if has_hardened_step(xpub) => {
-                Some("has a hardened step below its public key, which nobody can derive")
-            }
-            DescriptorPublicKey::XPub(_) if !key.has_wildcard() => Some("does not end in /*"),
+            DescriptorPublicKey::XPub(xpub) if xpub.xkey.network != kind => Some(KeyFault::Network),
+            DescriptorPublicKey::XPub(xpub) if xpub.origin.is_none() => Some(KeyFault::Origin),
+            DescriptorPublicKey::XPub(xpub) if has_hardened_step(xpub) => Some(KeyFault::Hardened),
+            DescriptorPublicKey::XPub(_) if !key.has_wildcard() => Some(KeyFault::Wildcard),
             DescriptorPublicKey::XPub(_) => None,
-            _ => Some("is not one extended public key"),
+            _ => Some(KeyFault::Kind),
         };
-        let twice = keys[..position].contains(key).then_some("stands twice");
+        let twice = keys[..position].contains(key).then_some(KeyFault::Twice);
         let faults = fault.into_iter().chain(twice);
         problems.extend(faults.map(|fault| WalletError::Key { number, fault }));
     }

@@ -39,10 +39,10 @@ pub enum Deviation {
     #[error("Input {0} is signed with another sighash type than ALL.")]
     Sighash(usize),
     /// A field that was not there, or says something else now.
-    #[error("{place} has a field that was not ordered: {field}.")]
+    #[error("{part} has a field that was not ordered: {field}.")]
     Field {
-        /// Such as `Input 0`.
-        place: String,
+        /// Where it is.
+        part: PsbtPart,
         /// Its name.
         field: &'static str,
     },
@@ -68,6 +68,20 @@ pub enum Deviation {
     /// Nothing was signed.
     #[error("There is no signature in it.")]
     Unsigned,
+}
+
+/// One of the maps of a PSBT.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum PsbtPart {
+    /// The global map.
+    #[error("The head")]
+    Head,
+    /// The input with this index.
+    #[error("Input {0}")]
+    Input(usize),
+    /// The output with this index.
+    #[error("Output {0}")]
+    Output(usize),
 }
 
 impl Deviation {

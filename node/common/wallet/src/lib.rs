@@ -36,8 +36,8 @@ mod wording;
 
 pub use child::{Parent, child};
 pub use consolidate::{consolidate, sweep};
-pub use descriptor::{Chain, KEYS_MAX, Key, Wallet, WalletError};
-pub use deviation::{Deviation, PSBT_BYTES_MAX};
+pub use descriptor::{Chain, KEYS_MAX, Key, KeyFault, Wallet, WalletError};
+pub use deviation::{Deviation, PSBT_BYTES_MAX, PsbtPart};
 pub use finish::{PartialSignature, finish};
 pub use history::Wallets;
 pub use keys::{Scripts, extended_key};

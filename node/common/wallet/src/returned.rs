@@ -8,7 +8,7 @@ use bitcoin::psbt::{Input, Output};
 use bitcoin::sighash::EcdsaSighashType;
 use bitcoin::{Psbt, TxOut};
 
-use crate::deviation::{Deviation, PSBT_BYTES_MAX};
+use crate::deviation::{Deviation, PSBT_BYTES_MAX, PsbtPart};
 use crate::finish::PartialSignature;
 use crate::signatures::signatures;
 use crate::version::version_of;
@@ -73,11 +73,8 @@ pub(crate) fn same_transaction(ordered: &Psbt, returned: &Psbt) -> Result<(), De
     })
 }
 
-fn refused(place: impl Into<String>, field: &'static str) -> Deviation {
-    Deviation::Field {
-        place: place.into(),
-        field,
-    }
+fn refused(part: PsbtPart, field: &'static str) -> Deviation {
+    Deviation::Field { part, field }
 }
 
 /// Extended keys may be named if they are the wallet's own: every key of
@@ -97,7 +94,7 @@ fn same_globals(ordered: &Psbt, returned: &Psbt) -> Result<(), Deviation> {
         (returned.version != ordered.version, "version"),
     ] {
         if found {
-            return Err(refused("The head", field));
+            return Err(refused(PsbtPart::Head, field));
         }
     }
     Ok(())
@@ -163,7 +160,7 @@ fn same_input(
         (!after.unknown.is_empty(), "unknown"),
     ] {
         if found {
-            return Err(refused(format!("Input {position}"), field));
+            return Err(refused(PsbtPart::Input(position), field));
         }
     }
     Ok(())
@@ -187,7 +184,7 @@ fn same_output(position: usize, before: &Output, after: &Output) -> Result<(), D
         (!after.unknown.is_empty(), "unknown"),
     ] {
         if found {
-            return Err(refused(format!("Output {position}"), field));
+            return Err(refused(PsbtPart::Output(position), field));
         }
     }
     Ok(())

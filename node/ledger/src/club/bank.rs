@@ -78,10 +78,7 @@ pub(super) fn for_treasurer(
     rights::site(view.state, caller, action, site_id)?;
     let club = club_records::require(view.state, site_id)?;
     ensure(!club.currency.is_empty(), || {
-        precond(
-            "bank.currency",
-            "This club counts in sats, and banks do not.",
-        )
+        precond(reason!("bank.currency"))
     })?;
     Ok(club)
 }

@@ -132,7 +132,7 @@ impl Action for AccountDeposit {
         let is_covered =
             self.amount.cast_signed() <= accounts::account(state, &terms, member_id).balance;
         ensure(!self.paid_out || self.by_bank || is_covered, || {
-            precond("account.balance", "That is more than the member's balance.")
+            precond(reason!("account.balance/exceeded"))
         })?;
         let entry = entry(
             &terms,
@@ -160,7 +160,7 @@ impl Action for AccountCorrect {
     fn check(&self) -> Result<(), Refusal> {
         ids::text("reason", &self.reason)?;
         ensure(!self.reason.trim_ascii().is_empty(), || {
-            invalid("account.reason", "reason", "A correction needs a reason.")
+            invalid("reason", reason!("account.reason"))
         })?;
         check(&self.site_id, &self.member_id, self.amount)
     }
@@ -213,18 +213,10 @@ impl Action for AccountOpen {
         let given = tables::read(view.state, &opening(&terms, &self.member_id));
         ensure(
             !self.undo || given == Some(signed(self.amount, self.owes)),
-            || {
-                precond(
-                    "account.opening",
-                    "This account has no such opening balance.",
-                )
-            },
+            || precond(reason!("account.opening/missing")),
         )?;
         ensure(!is_opened || self.undo, || {
-            exists(
-                "account.opening",
-                "This account has an opening balance already. Make a correction instead.",
-            )
+            exists(reason!("account.opening/exists"))
         })?;
         Ok(terms)
     }
@@ -299,12 +291,7 @@ impl Action for AccountConvert {
         )?;
         ensure(
             self.price_sats_max == Sats::ZERO || sats <= self.price_sats_max,
-            || {
-                precond(
-                    "vend.price",
-                    format!("The price has gone up to {sats} sats. Nothing was paid."),
-                )
-            },
+            || precond(reason!("vend.price/payment", sats)),
         )?;
         members::limits::require(view, caller, sats)?;
         tabs::owns(state, &PrepaidBalance::tab(member_id), sats)?;
@@ -363,28 +350,18 @@ impl Action for AccountPayDues {
             state,
             &club_records::require(state, &membership.site_id)?,
         )
-        .ok_or_else(|| {
-            precond(
-                "account.terms",
-                "The club keeps no balances in the currency of its dues.",
-            )
-        })?;
+        .ok_or_else(|| precond(reason!("account.terms/currency")))?;
         if is_own {
             accounts::spending::require_key(view, caller, &terms, self.amount)?;
         }
         let open = dues::invoices::open(state, &membership);
         ensure(
             self.amount <= open.iter().map(|it| it.open_amount()).sum(),
-            || precond("dues.amount", "That is more than is open."),
+            || precond(reason!("dues.amount/more_than_open")),
         )?;
         ensure(
             self.amount.cast_signed() <= accounts::account(state, &terms, member_id).balance,
-            || {
-                precond(
-                    "account.balance",
-                    "The balance is too low for this. Top it up first.",
-                )
-            },
+            || precond(reason!("account.balance/too_low")),
         )?;
         Ok(terms)
     }
@@ -418,7 +395,7 @@ impl Action for AccountPayShare {
         ensure(
             self.amount.cast_signed()
                 <= accounts::account(view.state, &terms, &self.member_id).shares,
-            || precond("account.shares", "That is more than the site owes them."),
+            || precond(reason!("account.shares")),
         )?;
         Ok(terms)
     }

@@ -115,10 +115,7 @@ fn may_take_over(state: &dyn StateRead, account: &CardAccount, node: &str) -> bo
 }
 
 fn not_named() -> Refusal {
-    denied(
-        "card.node",
-        "This node does not handle that club's card payments.",
-    )
+    denied(reason!("card.node"))
 }
 
 /// A club and its account, if the signer is the node that handles that.
@@ -136,6 +133,6 @@ fn for_node(
 /// Refuses a report about an account that the club has replaced meanwhile.
 fn require_account(account: &CardAccount, account_id: &str) -> Result<(), Refusal> {
     ensure(account.account_id == account_id, || {
-        precond("card.account", "The club now uses another Stripe account.")
+        precond(reason!("card.account"))
     })
 }

@@ -41,10 +41,7 @@ pub(crate) static FEATURE: Feature = Feature {
 pub(crate) fn require_day(day: Day, earliest: Day, today: Day) -> Result<(), Refusal> {
     let latest = today.plus(AHEAD_DAYS_MAX);
     ensure((earliest..=latest).contains(&day), || {
-        precond(
-            "membership.day",
-            format!("Choose a day from {earliest} to {latest}."),
-        )
+        precond(reason!("membership.day", earliest, latest))
     })
 }
 
@@ -65,16 +62,10 @@ pub(crate) fn require_turn(
     by_id: &MemberId,
 ) -> Result<(), Refusal> {
     ensure(!clock::has_leapt_at(view.state, view.time_ms), || {
-        precond(
-            "membership.clock",
-            "The server's clock has leapt. Confirm the time first.",
-        )
+        precond(reason!("membership.clock"))
     })?;
     ensure(counter(member_id, by_id).allows(view), || {
-        exhausted(
-            "membership.changes",
-            "A membership can be changed ten times a day. Try again tomorrow.",
-        )
+        exhausted(reason!("membership.changes"))
     })
 }
 
@@ -90,10 +81,7 @@ pub(crate) fn changeable(
 ) -> Result<(Membership, Club, Day), Refusal> {
     let membership = club_records::membership(view.state, member_id)?;
     ensure(membership.standing().runs(), || {
-        precond(
-            "membership.running",
-            "This is only possible for a present member.",
-        )
+        precond(reason!("membership.running"))
     })?;
     contracts::membership::require_none(view.state, member_id, &membership.site_id)?;
     require_turn(view, member_id, by_id)?;

@@ -87,7 +87,7 @@ pub(crate) static FEATURE: Feature = Feature {
     member_erased: personal::member_erased,
     blocks_site_removal: &[SiteBlocker::any(
         0,
-        "the records of its club",
+        || reason!("part/site_club_records"),
         |state, id| club_records::find(state, id).is_some(),
     )],
     watched: super::directory::WATCHED,
@@ -142,10 +142,7 @@ fn count(state: &dyn StateRead, site_id: &SiteId) -> u32 {
 
 fn require_unmerged(membership: &Membership) -> Result<(), Refusal> {
     ensure(!membership.is_merged(), || {
-        precond(
-            "membership.merged",
-            "This entry was merged into another one. Use that instead.",
-        )
+        precond(reason!("membership.merged"))
     })
 }
 
@@ -163,19 +160,11 @@ fn at(
         }
         ensure(
             before.standing().has_ended() && before.open.is_empty(),
-            || {
-                precond(
-                    "membership.site",
-                    "The membership of another club has to end first, with all settled.",
-                )
-            },
+            || precond(reason!("membership.site/other_club")),
         )?;
     }
     ensure(count(state, site_id) < Club::LISTED_MAX, || {
-        exhausted(
-            "club.size",
-            format!("A club lists {} people at most.", Club::LISTED_MAX),
-        )
+        exhausted(reason!("club.size", max = Club::LISTED_MAX))
     })?;
     let number = before.as_ref().map_or_else(
         || tables::read(state, NUMBER).unwrap_or(0) + 1,

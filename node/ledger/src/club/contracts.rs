@@ -58,7 +58,9 @@ pub(crate) static FEATURE: Feature = Feature {
     blocks_erasure: texts::blocks_erasure,
     blocks_member_leaving: require_unbound,
     machine_move_parties: reach::move_parties,
-    blocks_site_removal: &[SiteBlocker::any(3, "contracts", exist_at).reserving(exist_at)],
+    blocks_site_removal: &[
+        SiteBlocker::any(3, || reason!("part/site_contracts"), exist_at).reserving(exist_at),
+    ],
     waits_after_leap: true,
     ..Feature::NONE
 };
@@ -173,10 +175,10 @@ fn require_unbound(state: &dyn StateRead, member_id: &MemberId) -> Result<(), Re
     let names = |one: &ContractVersion| one.says().member_ids().any(|id| id == member_id);
     let mut all = of_member(state, member_id).into_iter();
     match all.find(|one| (one.binds() || one.owed_sats > Sats::ZERO) && one.agreed().any(names)) {
-        Some(contract) => Err(precond(
+        Some(contract) => Err(precond(reason!(
             "member.contract",
-            format!("Contract {} has to end first, with all paid.", contract.id),
-        )),
+            contract_id = contract.id
+        ))),
         None => Ok(()),
     }
 }

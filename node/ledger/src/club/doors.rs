@@ -84,7 +84,7 @@ pub(crate) struct Entrance {
 
 pub(crate) fn entrance(state: &dyn StateRead, machine_id: &MachineId) -> Result<Entrance, Refusal> {
     let door = machine_records::door(state, machine_id)
-        .ok_or_else(|| not_found("door", format!("{machine_id} is no door.")))?;
+        .ok_or_else(|| not_found(reason!("door", machine_id)))?;
     Ok(Entrance {
         door,
         machine: machine_records::find(state, machine_id)?,

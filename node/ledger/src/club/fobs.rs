@@ -17,6 +17,7 @@ pub(crate) mod query;
 
 pub(crate) use account::{charged, for_machine, pays_from_account};
 
+use dctrl_proto::refusal::Reason;
 use dctrl_proto::v1::{Fob, MemberId, Refusal, SiteId};
 use prost::Message;
 
@@ -60,7 +61,7 @@ const PER_MEMBER_AND_OPERATOR_MAX: usize = 32;
 /// Only those that are not blocked count.
 pub(crate) static QUOTA: Quota = Quota {
     things: "fobs",
-    rule: "fob.count",
+    reason: |max| reason!("fob.count/operator", max),
     max: FOBS_MAX,
     binds_sole_operator: true,
 };
@@ -77,13 +78,11 @@ pub(crate) fn listed_like(state: &dyn StateRead, id: &[u8]) -> Vec<Fob> {
 
 /// What is said of a fob that is not there, or somebody else's.
 fn unknown() -> Refusal {
-    not_found("fob", "There is no such fob.")
+    not_found(reason!("fob"))
 }
 
 fn require_valid(fob: &Fob) -> Result<(), Refusal> {
-    ensure(!fob.revoked, || {
-        precond("fob.revoked", "This fob is blocked.")
-    })
+    ensure(!fob.revoked, || precond(reason!("fob.revoked")))
 }
 
 /// Whether a site is the one that gave it out, or below that.
@@ -131,7 +130,9 @@ fn make_room(
     let mut theirs = of(state, member_id);
     theirs.retain(|one| one.id != id);
     let from_site = theirs.iter().filter(|one| one.site_id == site_id);
-    let gone = oldest_blocked(from_site.collect(), PER_MEMBER_MAX, "a site")?;
+    let gone = oldest_blocked(from_site.collect(), PER_MEMBER_MAX, |max| {
+        reason!("fob.count/member_at_site", max)
+    })?;
     if gone.is_some() {
         return Ok(gone);
     }
@@ -144,23 +145,22 @@ fn make_room(
     oldest_blocked(
         from_operator.collect(),
         PER_MEMBER_AND_OPERATOR_MAX,
-        "one operator's sites",
+        |max| reason!("fob.count/member_at_operator", max),
     )
 }
 
 /// The fob that has to go if there are `max` already.
-fn oldest_blocked(fobs: Vec<&Fob>, max: usize, whose: &str) -> Result<Option<Fob>, Refusal> {
+fn oldest_blocked(
+    fobs: Vec<&Fob>,
+    max: usize,
+    reason: fn(usize) -> Reason,
+) -> Result<Option<Fob>, Refusal> {
     if fobs.len() < max {
         return Ok(None);
     }
     let blocked = fobs.into_iter().filter(|one| one.revoked);
     let oldest = blocked.min_by_key(|one| one.added_ms).cloned();
-    oldest.map(Some).ok_or_else(|| {
-        exhausted(
-            "fob.count",
-            format!("A member has {max} fobs of {whose} at most."),
-        )
-    })
+    oldest.map(Some).ok_or_else(|| exhausted(reason(max)))
 }
 
 fn insert(scope: &mut Scope<'_>, fob: &Fob) {

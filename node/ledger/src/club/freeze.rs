@@ -131,8 +131,8 @@ impl Action for MemberUnfreeze {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let member = caller.signing_member();
-        let mut freeze = limits::freeze(view, &member.id)
-            .ok_or_else(|| precond("freeze.none", "Your spending is not frozen."))?;
+        let mut freeze =
+            limits::freeze(view, &member.id).ok_or_else(|| precond(reason!("freeze.none")))?;
         if !freeze.stops(&caller.key) {
             return Ok(None);
         }

@@ -151,7 +151,7 @@ type Columns = fn(&Period<'_>) -> (Report, Option<currencies::Reports>);
 
 fn columns(request: &GetReportRequest, has_bitcoin: bool) -> Result<Columns, Refusal> {
     let (has_group, is_whole) = (!request.group.is_empty(), is_whole(request));
-    let refuse = |message| Err(invalid("report.kind", "kind", message));
+    let refuse = |reason| Err(invalid("kind", reason));
     Ok(match request.kind() {
         ReportKind::Income => |it| (money::income(it), Some(currencies::income(it))),
         ReportKind::Members => |it| (counts::members(it), None),
@@ -163,9 +163,9 @@ fn columns(request: &GetReportRequest, has_bitcoin: bool) -> Result<Columns, Ref
             (in_sats, Some(in_currency))
         },
         ReportKind::Stock if !has_group => |it| (counts::stock(it), None),
-        ReportKind::Stock => return refuse("Stock belongs to no group."),
+        ReportKind::Stock => return refuse(reason!("report.kind/stock")),
         ReportKind::Cash if !has_group => |it| (cash::of_machines(it), None),
-        ReportKind::Cash => return refuse("Cash belongs to no group."),
+        ReportKind::Cash => return refuse(reason!("report.kind/cash")),
         ReportKind::Chores => |it| (money::chores(it), None),
         ReportKind::Books => |it| {
             let note = "What a site has is positive, and what it owes or has earned is negative.";
@@ -175,11 +175,9 @@ fn columns(request: &GetReportRequest, has_bitcoin: bool) -> Result<Columns, Ref
         ReportKind::Settlement if is_whole => {
             |it| (money::settlement(it), Some(currencies::settlement(it)))
         }
-        ReportKind::Settlement => return refuse("Settlement is of the whole federation."),
+        ReportKind::Settlement => return refuse(reason!("report.kind/settlement")),
         ReportKind::Unspecified => {
-            return refuse(
-                "Name income, members, balances, aging, groups, stock, cash, chores or settlement.",
-            );
+            return refuse(reason!("report.kind/unknown"));
         }
     })
 }

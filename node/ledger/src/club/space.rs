@@ -157,11 +157,7 @@ fn check_degrees(field: &str, value: &str, degrees_max: u32) -> Result<(), Refus
     let fits = |it: u32| it < degrees_max || (it == degrees_max && is_whole);
     ensure(
         are_digits(whole) && are_digits(fraction) && whole.parse().is_ok_and(fits),
-        || {
-            let message = "Enter the latitude from -90 to 90 and the longitude from -180 to 180, \
-                           in degrees with decimals, such as 52.52.";
-            invalid("space.degrees", field, message)
-        },
+        || invalid(field, reason!("space.degrees")),
     )
 }
 
@@ -180,8 +176,7 @@ impl Action for SpaceSet {
             ("settings.logo_url", &it.logo_url),
         ] {
             ensure(url.is_empty() || check_url(url).is_ok(), || {
-                let message = "Enter the web address in full, beginning with https://.";
-                invalid("space.url", field, message)
+                invalid(field, reason!("space.url"))
             })?;
         }
         ids::id_or_none("settings.door_machine_id", &it.door_machine_id)?;
@@ -197,7 +192,7 @@ impl Action for SpaceSet {
         let is_own = |id: &MachineId| id.is_empty() || own_machine(state, site_id, id).is_some();
         ensure(
             !it.is_on || (is_own(&it.door_machine_id) && is_own(&it.switch_machine_id)),
-            || precond("space.machine", "Choose a door or switch of this club."),
+            || precond(reason!("space.machine")),
         )?;
         Ok(Space {
             site_id: site_id.clone(),
@@ -218,7 +213,7 @@ impl Action for SpaceAnnounce {
     fn check(&self) -> Result<(), Refusal> {
         ids::id("site_id", &self.site_id)?;
         ensure(self.hours <= HOURS_MAX, || {
-            invalid("space.hours", "hours", "Announce 24 hours at most.")
+            invalid("hours", reason!("space.hours"))
         })
     }
 
@@ -231,12 +226,7 @@ impl Action for SpaceAnnounce {
         } else {
             rights::require_admin_key(state, caller, site_id, Permission::Invite)?;
         }
-        space.ok_or_else(|| {
-            precond(
-                "space.off",
-                "This club does not publish whether it is open.",
-            )
-        })
+        space.ok_or_else(|| precond(reason!("space.off")))
     }
 
     fn execute(self, mut space: Space, scope: &mut Scope<'_>, _: &Caller) -> String {

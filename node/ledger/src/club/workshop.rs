@@ -120,14 +120,14 @@ pub(crate) static EXPIRIES: Feature = Feature {
 /// Pages read all tools and trainings at once.
 pub(crate) static TOOL_QUOTA: Quota = Quota {
     things: "tools",
-    rule: "tool.count",
+    reason: |max| reason!("tool.count", max),
     max: 200,
     binds_sole_operator: true,
 };
 
 pub(crate) static TRAINING_QUOTA: Quota = Quota {
     things: "trainings",
-    rule: "training.count",
+    reason: |max| reason!("training.count", max),
     ..TOOL_QUOTA
 };
 
@@ -147,7 +147,7 @@ fn known_tool(state: &dyn StateRead, caller: &Caller, id: &str) -> Result<Tool, 
             || visibility::is_in(state, &records::tool_circle(state, tool), own)
     };
     let tool = Tool::find(state, id).filter(is_known);
-    tool.ok_or_else(|| not_found("tool", "Your clubs have no such tool."))
+    tool.ok_or_else(|| not_found(reason!("tool")))
 }
 
 /// Loads a tool for somebody who manages the club's machines.

@@ -88,14 +88,11 @@ fn require_readable(state: &dyn StateRead, feed: &CalendarFeed) -> Result<Option
         && club_records::member_club(state, id) == *site_id
         && rights::belongs(state, id, site_id);
     ensure(is_own || tool.is_some(), || {
-        not_found("calendar.feed", "You have no such calendar.")
+        not_found(reason!("calendar.feed"))
     })?;
     let club = club_records::find(state, site_id);
     ensure(club.is_some_and(|it| it.has_calendars), || {
-        precond(
-            "calendar.off",
-            "This club has not switched on calendar feeds.",
-        )
+        precond(reason!("calendar.off"))
     })?;
     Ok(tool)
 }
@@ -180,22 +177,17 @@ impl Action for CalendarSet {
         };
         let before = tables::read::<CalendarFeed>(state, &key(&feed));
         if self.token_digest.is_empty() {
-            return before.ok_or_else(|| not_found("calendar.feed", "You have no such calendar."));
+            return before.ok_or_else(|| not_found(reason!("calendar.feed")));
         }
         // The address would outlast the device's key, so staff or a thief could go on reading.
         limits::require_unfrozen(view, caller)?;
         ensure(!caller.is_from_staff(), || {
-            let message = "Staff have signed in this device, which is not enough for a calendar. \
-                           Sign out, and sign in with an email link, a passkey or a password.";
-            denied("calendar.staff_device", message)
+            denied(reason!("calendar.staff_device"))
         })?;
         require_readable(state, &feed)?;
         let count = || (state.scan(&text(FEEDS, &format!("{id}/")), None, FEEDS_MAX)).len();
         ensure(before.is_some() || count() < FEEDS_MAX, || {
-            exhausted(
-                "calendar.count",
-                "You can have 50 calendar feeds. Revoke one first.",
-            )
+            exhausted(reason!("calendar.count"))
         })?;
         Ok(feed)
     }

@@ -10,6 +10,7 @@ mod actions {
 pub(crate) mod query;
 
 use dctrl_proto::calendar::Day;
+use dctrl_proto::refusal::Reason;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Asset, AssetStep, MailKind, MemberId, Refusal, Reservation, SiteId};
 
@@ -60,10 +61,12 @@ pub(crate) static FEATURE: Feature = Feature {
     blocks_site_removal: &[
         SiteBlocker::each(1, |state, id| {
             let all = at(state, id).into_iter();
-            all.map(|one| format!("asset {}", one.id)).collect()
+            all.map(|one| reason!("part/site_asset", id = one.id))
+                .collect()
         })
         .reserving(|state, id| BY_SITE.has(state, id)),
-        SiteBlocker::any(4, "retired assets", retired_at).reserving(|_, _| false),
+        SiteBlocker::any(4, || reason!("part/site_retired_assets"), retired_at)
+            .reserving(|_, _| false),
     ],
     waits_after_leap: true,
     ..Feature::NONE
@@ -128,14 +131,10 @@ pub(crate) fn at(state: &dyn StateRead, site_id: &SiteId) -> Vec<Asset> {
 }
 
 /// Names a site's own assets, for the refusal to remove it.
-pub(crate) fn owned_by(state: &dyn StateRead, site_id: &SiteId) -> Vec<String> {
-    let name = |one: Asset| {
-        let kind = if one.retired {
-            "retired asset"
-        } else {
-            "asset"
-        };
-        format!("{kind} {}", one.id)
+pub(crate) fn owned_by(state: &dyn StateRead, site_id: &SiteId) -> Vec<Reason> {
+    let name = |one: Asset| match one.retired {
+        true => reason!("part/site_retired_asset", id = one.id),
+        false => reason!("part/site_asset", id = one.id),
     };
     BY_OWNER
         .rows(state, site_id)
@@ -156,11 +155,8 @@ pub(crate) fn retired_at(state: &dyn StateRead, site_id: &SiteId) -> bool {
 fn known(view: &View<'_>, caller: &Caller, id: &str) -> Result<(Asset, Day), Refusal> {
     let own = caller.member_id()?;
     let found = find(view.state, id).filter(|one| visibility::is_in(view.state, &circle(one), own));
-    let mut asset =
-        found.ok_or_else(|| not_found("asset", format!("Your sites have no asset {id}.")))?;
-    ensure(!asset.retired, || {
-        precond("asset.retired", "It is retired.")
-    })?;
+    let mut asset = found.ok_or_else(|| not_found(reason!("asset", id)))?;
+    ensure(!asset.retired, || precond(reason!("asset.retired")))?;
     let today = club_records::zone(view.state, &asset.site_id).day(view.time_ms);
     asset
         .reservations
@@ -181,13 +177,12 @@ fn require_free(
             && (until_on.is_empty() || *one.from_on <= *until_on)
     };
     match asset.reservations.iter().find(collides) {
-        Some(one) => Err(precond(
+        Some(one) => Err(precond(reason!(
             "asset.reserved",
-            format!(
-                "{} has reserved it from {} to {}.",
-                one.member_id, one.from_on, one.until_on
-            ),
-        )),
+            member_id = one.member_id,
+            from_on = one.from_on,
+            until_on = one.until_on
+        ))),
         None => Ok(()),
     }
 }

@@ -60,9 +60,11 @@ pub(crate) static FEATURE: Feature = Feature {
         ..Source::DEFAULT
     }],
     personal: &[PersonalTable::of_texts(MESSAGES, texts)],
-    blocks_site_removal: &[SiteBlocker::any(8, "messages", |state, id| {
-        newest(state, id).is_some()
-    })],
+    blocks_site_removal: &[SiteBlocker::any(
+        8,
+        || reason!("part/site_messages"),
+        |state, id| newest(state, id).is_some(),
+    )],
     ..Feature::NONE
 };
 
@@ -159,7 +161,7 @@ pub(crate) fn newest(state: &dyn StateRead, site_id: &SiteId) -> Option<SiteMess
 
 fn check_text(typed: &str) -> Result<(), Refusal> {
     ensure(!typed.trim_ascii().is_empty(), || {
-        invalid("message.text", "text", "The message is empty.")
+        invalid("text", reason!("message.text"))
     })?;
     ids::prose("text", typed, TEXT_BYTES_MAX)
 }
@@ -175,15 +177,7 @@ fn require_writer(view: &View<'_>, caller: &Caller, site_id: &SiteId) -> Result<
             view.time_ms,
             Sats(1),
         ),
-        || {
-            exhausted(
-                "message.count",
-                format!(
-                    "One member writes {} times an hour at most.",
-                    WRITTEN.sats_max
-                ),
-            )
-        },
+        || exhausted(reason!("message.count", max = WRITTEN.sats_max)),
     )
 }
 

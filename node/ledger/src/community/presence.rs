@@ -59,12 +59,7 @@ pub fn present(
     let own = principal.strip_prefix("member/");
     ensure(
         *reader == Reader::Officer || own.is_some_and(|id| belongs(&id.into())),
-        || {
-            denied(
-                "reader.role",
-                "Who is there is shown to the members of the site.",
-            )
-        },
+        || denied(reason!("reader.role/presence")),
     )?;
     connected.retain(|id| belongs(id) && !hides(id));
     Ok(PresentList {

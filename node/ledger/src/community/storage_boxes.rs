@@ -61,9 +61,11 @@ pub(crate) static FEATURE: Feature = Feature {
         texts: |_, _, value, _| value.to_vec(),
         erase,
     }],
-    blocks_site_removal: &[SiteBlocker::any(16, "storage boxes", |state, site_id| {
-        !state.scan(&key(site_id, ""), None, 1).is_empty()
-    })],
+    blocks_site_removal: &[SiteBlocker::any(
+        16,
+        || reason!("part/site_storage_boxes"),
+        |state, site_id| !state.scan(&key(site_id, ""), None, 1).is_empty(),
+    )],
     ..Feature::NONE
 };
 

@@ -48,7 +48,11 @@ pub(crate) static FEATURE: Feature = Feature {
     records: &[lists::LISTS, TASKS],
     personal: texts::TABLES,
     deadlines: &[&time::DUE],
-    blocks_site_removal: &[SiteBlocker::any(6, "lists", lists::exist_at)],
+    blocks_site_removal: &[SiteBlocker::any(
+        6,
+        || reason!("part/site_lists"),
+        lists::exist_at,
+    )],
     waits_after_leap: true,
     ..Feature::NONE
 };
@@ -94,12 +98,7 @@ fn row(state: &dyn StateRead, list_id: &str, id: &str) -> Option<Promise> {
 
 fn find(state: &dyn StateRead, list: &PromiseList, id: &str) -> Result<Promise, Refusal> {
     let found = row(state, &list.id, id).filter(|one| one.state() != PromiseState::Gone);
-    found.ok_or_else(|| {
-        not_found(
-            "promise",
-            format!("The list has no promise {id}, also not in its trash."),
-        )
-    })
+    found.ok_or_else(|| not_found(reason!("promise", id)))
 }
 
 fn clock(state: &dyn StateRead, list_id: &str) -> ListClock {

@@ -8,9 +8,9 @@ use crate::StateRead;
 use crate::core::founded::Founded;
 use bitcoin::{Network, ScriptBuf};
 use dctrl_proto::v1::{Genesis, Refusal};
-use dctrl_wallet::{PlanError, Wallet, parse_address};
+use dctrl_wallet::{Wallet, parse_address};
 
-use crate::core::refuse::{ensure, exhausted, invalid, precond};
+use crate::core::refuse::{self, ensure, exhausted, invalid, precond};
 use crate::core::scope::View;
 use crate::core::tables;
 use crate::core::wording::quoted;
@@ -23,9 +23,8 @@ pub(crate) fn network(genesis: &Genesis) -> Result<Network, Refusal> {
         "signet" => Ok(Network::Signet),
         "bitcoin" => Ok(Network::Bitcoin),
         other => Err(invalid(
-            "genesis.network",
             "network",
-            format!("Unknown network {other:?}; known: regtest, testnet4, signet, bitcoin."),
+            reason!("genesis.network", network = quoted(other)),
         )),
     }
 }
@@ -37,30 +36,15 @@ pub(crate) fn script(
     rule: &str,
     field: &str,
 ) -> Result<ScriptBuf, Refusal> {
-    parse_address(text, network).map_err(|error| {
-        let message = match error {
-            PlanError::Address { problem, .. } => {
-                format!(
-                    "{} is not an address of this network: {problem}.",
-                    quoted(text)
-                )
-            }
-            other => other.to_string(),
-        };
-        invalid(rule, field, message)
-    })
+    parse_address(text, network).map_err(|error| refuse::plan(&error).with_rule(rule).at(field))
 }
 
 /// Parses the wallet's descriptor, with every check that needs no access to bitcoin.
 pub(crate) fn check(genesis: &Genesis) -> Result<Wallet, Vec<Refusal>> {
     // An unknown network is reported separately.
     let network = network(genesis).unwrap_or(Network::Regtest);
-    Wallet::parse(&genesis.descriptor, network).map_err(|problems| {
-        let refusal = |problem: dctrl_wallet::WalletError| {
-            invalid("genesis.descriptor", "descriptor", problem.to_string())
-        };
-        problems.into_iter().map(refusal).collect()
-    })
+    Wallet::parse(&genesis.descriptor, network)
+        .map_err(|problems| problems.iter().map(refuse::descriptor).collect())
 }
 
 /// The wallet of a genesis that has already been validated.
@@ -75,9 +59,7 @@ pub(crate) fn has_wallet(state: &dyn StateRead) -> bool {
 
 /// Refuses an action that needs bitcoin if the federation has no wallet.
 pub(crate) fn require_wallet(has_wallet: bool) -> Result<(), Refusal> {
-    ensure(has_wallet, || {
-        precond("wallet.none", "This federation has no bitcoin wallet.")
-    })
+    ensure(has_wallet, || precond(reason!("wallet.none")))
 }
 
 /// Address indexes of a descriptor: unhardened steps are below 2^31 (BIP-32).
@@ -87,6 +69,6 @@ const ADDRESS_INDEX_END: u32 = 1 << 31;
 pub(crate) fn require_unused(view: &View<'_>) -> Result<(), Refusal> {
     let index = tables::meta(view.state).next_address_index;
     ensure(index < ADDRESS_INDEX_END, || {
-        exhausted("vend.address", "The descriptor has no more addresses.")
+        exhausted(reason!("vend.address"))
     })
 }

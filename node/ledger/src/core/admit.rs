@@ -4,6 +4,7 @@
 
 use std::rc::Rc;
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::protocol_version::is_executable;
 use dctrl_proto::v1::{Receipt, Refusal, SignedAction};
 
@@ -73,17 +74,23 @@ pub fn admit_within(
 ) -> Vec<Result<Admitted, Refusal>> {
     let meta = tables::meta(state);
     if !is_executable(meta.rules) {
-        let message = "The servers are moving to a new version. Try again when they have finished.";
-        return vec![Err(unavailable("node.migrating", message)); actions.len()];
+        return vec![Err(unavailable(reason!("node.migrating"))); actions.len()];
     }
     // With leases, the last block can be half an hour old.
     let mut scope = Scope::open(state, meta.height, now_ms);
     // No digest depends on this, so a node holds signers to all the work that they cause it.
     scope.meter().count_reads(true);
     let actions: Vec<_> = actions.iter().cloned().map(Rc::new).collect();
+    let protocol_version = scope.protocol_version();
+    // An answer keeps its words, which under version 3 are those of the receipt.
+    let worded = |refusal: Refusal| match Change::CodedRefusals.is_in(protocol_version) {
+        true => refusal,
+        false => refusal.stored(protocol_version),
+    };
     open(&scope, &actions, signatures)
         .into_iter()
         .map(|envelope| admit_opened(&mut scope, now_ms, &envelope?, allowance))
+        .map(|verdict| verdict.map_err(worded))
         .collect()
 }
 
@@ -96,7 +103,7 @@ fn admit_opened(
     let caller = Caller::identify(scope, envelope)?;
     let admitted = Admitted {
         id: envelope.id,
-        already: receipts::find(scope, &envelope.id),
+        already: receipts::find(scope, &envelope.id).map(Receipt::with_words),
         signer: match &caller.principal {
             Principal::Node(_) => None,
             other => Some(other.encode()),

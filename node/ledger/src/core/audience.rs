@@ -214,12 +214,9 @@ pub fn require_officer(reader: &Reader) -> Result<(), Refusal> {
     if let Reader::Program(key) = reader {
         let sites = Vec::from_iter(key.site_ids().map(SiteId::as_str)).join(", ");
         let topics = key.topics.join(" ");
-        let message =
-            format!("This API key reads only at {sites}, and only these topics: {topics}");
-        return Err(denied("api_key.site", message));
+        return Err(denied(reason!("api_key.site/limited", sites, topics)));
     }
-    let message = "This is for operators, copayers, staff and auditors.";
-    Err(denied("reader.role", message))
+    Err(denied(reason!("reader.role/officer")))
 }
 
 /// Checks that the reader is this member or an officer.
@@ -241,8 +238,7 @@ pub fn require_known(reader: &Reader) -> Result<(), Refusal> {
     if *reader != Reader::Anybody {
         return Ok(());
     }
-    let message = "This is for members: show a token of your key, as `dctrl --key FILE` does.";
-    Err(unauth("reader.unknown", message))
+    Err(unauth(reason!("reader.unknown")))
 }
 
 #[cfg(test)]

@@ -64,17 +64,11 @@ const _: () = assert!(ACTION.work_max * WRITTEN_BYTES_PER_UNIT as u64 <= 32 << 2
 impl From<Exceeded> for Refusal {
     fn from(exceeded: Exceeded) -> Self {
         match exceeded {
-            Exceeded::Work => exhausted(
-                "limit.work",
-                "This action concerns too many records at once. Do it for a smaller site or group.",
-            ),
-            Exceeded::Record => exhausted(
+            Exceeded::Work => exhausted(reason!("limit.work")),
+            Exceeded::Record => exhausted(reason!(
                 "limit.record",
-                format!(
-                    "This action would make a record larger than {} KiB.",
-                    ACTION.record_bytes_max >> 10
-                ),
-            ),
+                max_kib = ACTION.record_bytes_max >> 10
+            )),
         }
     }
 }

@@ -135,8 +135,8 @@ pub(crate) struct Caller {
 impl Caller {
     /// Looks up the signer. Fails if the key is unknown.
     pub(crate) fn identify(state: &dyn StateRead, envelope: &Envelope) -> Result<Self, Refusal> {
-        let principal = Principal::find(state, &envelope.key)
-            .ok_or_else(|| unauth("action.key", "Nobody of the federation holds this key."))?;
+        let principal =
+            Principal::find(state, &envelope.key).ok_or_else(|| unauth(reason!("action.key")))?;
         let member: Option<Member> = match &principal {
             Principal::Member(id) => tables::read(state, &keys::member(id)),
             _ => None,
@@ -213,21 +213,14 @@ impl Caller {
         let listed = limits.actions.iter().any(|one| one == action.name);
         let usual = limits.desk || action.signers.contains(&Role::Member);
         ensure(listed || (limits.actions.is_empty() && usual), || {
-            let message = format!(
-                "This key may not sign {}: sign with another one.",
-                action.name
-            );
-            denied("key.action", message)
+            denied(reason!("key.action", action = action.name))
         })
     }
 
     /// Refuses an everyday key unless the request counts as everyday use.
     pub(crate) fn require_own_key_unless(&self, is_everyday_use: bool) -> Result<(), Refusal> {
         ensure(!self.is_everyday || is_everyday_use, || {
-            denied(
-                "key.everyday",
-                "This needs full rights. Sign in with a passkey, or on a device that has them.",
-            )
+            denied(reason!("key.everyday"))
         })
     }
 
@@ -240,7 +233,7 @@ impl Caller {
         let is_standby =
             matches!(self.principal, Principal::Node(seat) if !view.federation.has(seat));
         ensure(!is_standby || is_for_standbys, || {
-            crate::core::refuse::unavailable("node.standby", "A standby has no vote.")
+            crate::core::refuse::unavailable(reason!("node.standby/no_vote"))
         })
     }
 
@@ -279,7 +272,7 @@ impl Caller {
             .map_or(MemberStatus::Active, Member::status);
         ensure(status == MemberStatus::Active, || {
             let status = status.as_str_name().to_lowercase();
-            denied("member.status", format!("Your membership is {status}."))
+            denied(reason!("member.status/yours", status))
         })
     }
 
@@ -287,12 +280,7 @@ impl Caller {
     pub(crate) fn require_in_time(&self, time_ms: u64) -> Result<(), Refusal> {
         ensure(
             !self.limits.iter().any(|limits| is_over(limits, time_ms)),
-            || {
-                denied(
-                    "key.expired",
-                    "This key's time is over: sign with another one.",
-                )
-            },
+            || denied(reason!("key.expired/signer")),
         )
     }
 
@@ -304,27 +292,21 @@ impl Caller {
     /// Refuses a key with limits.
     pub(crate) fn require_full(&self) -> Result<(), Refusal> {
         ensure(self.limits.is_none(), || {
-            let message = "Only a key without limits does this: sign with another one.";
-            denied("key.limited", message)
+            denied(reason!("key.limited/full"))
         })
     }
 
     /// Checks that the caller has at least one of `roles`.
     pub(crate) fn require_role(&self, roles: &[Role]) -> Result<(), Refusal> {
         ensure(roles.iter().any(|role| self.has(*role)), || {
-            denied(
-                "action.role",
-                format!("This takes one of the roles {}.", wording::roles(roles)),
-            )
+            denied(reason!("action.role/roles", roles = wording::roles(roles)))
         })
     }
 
     /// Refuses a machine that acts on behalf of another machine.
     pub(crate) fn require_own(&self, machine_id: &MachineId) -> Result<(), Refusal> {
         let foreign = matches!(&self.principal, Principal::Machine(own) if own != machine_id);
-        ensure(!foreign, || {
-            denied("machine.own", "A machine speaks for itself only.")
-        })
+        ensure(!foreign, || denied(reason!("machine.own")))
     }
 
     /// The signer's member id. Fails if they are not a member.
@@ -332,7 +314,7 @@ impl Caller {
         let member = self.member.as_ref();
         member
             .map(|member| &member.id)
-            .ok_or_else(|| denied("action.role", "This is for members."))
+            .ok_or_else(|| denied(reason!("action.role/members")))
     }
 
     /// The signer's record, for actions that only members may sign.

@@ -49,14 +49,13 @@ pub(crate) fn require_running(view: &View<'_>, part: FederationPart) -> Result<(
     let Some(pause) = paused.find(|one| one.part() == part) else {
         return Ok(());
     };
-    let what = match part {
-        FederationPart::Sales => "Sales",
-        FederationPart::Payouts => "Payouts",
-        FederationPart::SignIns => "Sign-ins",
-        FederationPart::Unspecified => "All",
-    };
-    let message = format!("{what} are paused by {}: {}", pause.by, pause.reason);
-    Err(precond("federation.paused", message))
+    let (by, why) = (&pause.by, &pause.reason);
+    Err(precond(match part {
+        FederationPart::Sales => reason!("federation.paused/sales", by, why),
+        FederationPart::Payouts => reason!("federation.paused/payouts", by, why),
+        FederationPart::SignIns => reason!("federation.paused/sign_ins", by, why),
+        FederationPart::Unspecified => reason!("federation.paused/all", by, why),
+    }))
 }
 
 /// Records a change to a member's key or roles that was authorised in a way the payout rules

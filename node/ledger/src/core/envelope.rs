@@ -67,8 +67,7 @@ impl Unverified<'_> {
 }
 
 fn forged() -> Refusal {
-    let message = "The signature does not belong to this key and body.";
-    unauth("action.signature", message)
+    unauth(reason!("action.signature/wrong"))
 }
 
 /// Runs the cheap checks: sizes and cluster id.
@@ -78,8 +77,7 @@ pub(crate) fn read<'a>(
 ) -> Result<Unverified<'a>, Refusal> {
     let length = action.encoded_len();
     ensure(length <= ACTION_BYTES_MAX, || {
-        let message = format!("An action has at most {ACTION_BYTES_MAX} bytes, not {length}.");
-        invalid("action.size", "", message)
+        invalid("", reason!("action.size", max = ACTION_BYTES_MAX, length))
     })?;
     let key: [u8; 32] = exactly("key", &action.key)?;
     let signature = if action.signature.len() > 64 {
@@ -90,14 +88,13 @@ pub(crate) fn read<'a>(
         Signature::Ed25519(signature)
     };
     let body: ActionBody = wire::decode("ActionBody", &action.body, scope.protocol_version())
-        .map_err(|error| invalid("action.body", "body", format!("Not an action: {error}.")))?;
+        .map_err(|_| invalid("body", reason!("action.body")))?;
     ensure(body.cluster == scope.cluster(), || {
-        let message = "The action is for another federation.";
-        unauth("action.cluster", message)
+        unauth(reason!("action.cluster"))
     })?;
     let _: [u8; REQUEST_ID_BYTES] = exactly("request_id", &body.request_id)?;
     ensure(body.name.len() <= NAME_BYTES_MAX, || {
-        invalid("action.name", "name", "No action has so long a name.")
+        invalid("name", reason!("action.name/too_long"))
     })?;
     let envelope = Envelope {
         id: action_id(action),
@@ -114,8 +111,10 @@ pub(crate) fn read<'a>(
 
 fn exactly<const N: usize>(field: &str, bytes: &[u8]) -> Result<[u8; N], Refusal> {
     bytes.try_into().map_err(|_| {
-        let message = format!("Expected {N} bytes, not {}.", bytes.len());
-        invalid("action.envelope", field, message)
+        invalid(
+            field,
+            reason!("action.envelope", bytes = N, length = bytes.len()),
+        )
     })
 }
 
@@ -132,13 +131,9 @@ pub(crate) fn in_time(envelope: &Envelope, now_ms: u64) -> Result<(), Refusal> {
     let expires_at_ms = envelope.body.expires_at_ms;
     ensure(expires_at_ms > now_ms, || {
         let late_ms = now_ms - expires_at_ms;
-        precond(
-            "action.expired",
-            format!("The action expired {late_ms} ms ago."),
-        )
+        precond(reason!("action.expired/late", late_ms))
     })?;
     ensure(expires_at_ms - now_ms <= EXPIRY_AHEAD_MS_MAX, || {
-        let message = "An action expires at most 24 hours ahead.";
-        precond("action.expiry", message)
+        precond(reason!("action.expiry"))
     })
 }

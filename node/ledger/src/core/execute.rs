@@ -4,15 +4,13 @@ use std::rc::Rc;
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{
-    BlockApplied, NodeUpgrade, Receipt, Recovery, Refusal, RefusalCode, SignedAction,
-};
+use dctrl_proto::v1::{BlockApplied, NodeUpgrade, Receipt, Recovery, Refusal, SignedAction};
 
 use crate::core::budget::{self, Account, Budget};
 use crate::core::caller::{Caller, Principal};
 use crate::core::envelope::{self, Envelope, Unverified};
 use crate::core::feature::Feature;
-use crate::core::refuse::ensure;
+use crate::core::refuse::{ensure, exists};
 use crate::core::scope::Scope;
 use crate::core::void::{self, Steps};
 use crate::core::{
@@ -58,13 +56,7 @@ impl Outcomes {
 /// Refuses an action whose expiry is out of range, or whose request id another action has used.
 pub(super) fn fresh(unused: bool, envelope: &Envelope, now_ms: u64) -> Result<(), Refusal> {
     ensure(unused, || {
-        let message = "Another action of yours, with another body, has this request id.";
-        Refusal::field(
-            RefusalCode::Exists,
-            "action.request_id",
-            "request_id",
-            message,
-        )
+        exists(reason!("action.request_id")).at("request_id")
     })?;
     envelope::in_time(envelope, now_ms)
 }
@@ -157,7 +149,7 @@ pub(super) fn apply_steps(
     Applied {
         changes,
         outputs,
-        receipts,
+        receipts: receipts.into_iter().map(Receipt::with_words).collect(),
         deferred,
         work,
         underdeclared,
@@ -282,7 +274,10 @@ fn carry_out(scope: &mut Scope<'_>, envelope: &Envelope, caller: &Caller) -> Rec
     }
     let (subject, refusal) = match result {
         Ok(subject) => (subject, None),
-        Err(refusal) => (String::new(), Some(refusal)),
+        Err(refusal) => (
+            String::new(),
+            Some(refusal.stored(scope.protocol_version())),
+        ),
     };
     let receipt = Receipt {
         action_id: envelope.id.to_vec(),

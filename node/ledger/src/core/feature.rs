@@ -5,6 +5,7 @@
 //! the point at which a hook is called, are part of the protocol.
 
 use dctrl_proto::action::Description;
+use dctrl_proto::refusal::Reason;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     Condition, Decision, Genesis, Machine, MachineHeartbeat, MachineId, MachineReport, MemberEvent,
@@ -157,7 +158,7 @@ pub(crate) struct Proposer {
 
 /// A kind of record that keeps a site from being removed.
 pub(crate) struct SiteBlocker {
-    /// Its position in the refusal's text, which is frozen. A new kind takes the next free number.
+    /// Its position in the refusal's arguments, which is frozen. A new kind takes the next free number.
     pub(crate) position: u8,
     records: Records,
     /// See [`Self::reserving`].
@@ -165,15 +166,15 @@ pub(crate) struct SiteBlocker {
 }
 
 enum Records {
-    Any(&'static str, fn(&dyn StateRead, &SiteId) -> bool),
-    Each(fn(&dyn StateRead, &SiteId) -> Vec<String>),
+    Any(fn() -> Reason, fn(&dyn StateRead, &SiteId) -> bool),
+    Each(fn(&dyn StateRead, &SiteId) -> Vec<Reason>),
 }
 
 impl SiteBlocker {
     /// Records that the refusal mentions with one name, if a site has any.
     pub(crate) const fn any(
         position: u8,
-        name: &'static str,
+        name: fn() -> Reason,
         exist_at: fn(&dyn StateRead, &SiteId) -> bool,
     ) -> Self {
         let records = Records::Any(name, exist_at);
@@ -187,7 +188,7 @@ impl SiteBlocker {
     /// Records that the refusal names one by one.
     pub(crate) const fn each(
         position: u8,
-        names: fn(&dyn StateRead, &SiteId) -> Vec<String>,
+        names: fn(&dyn StateRead, &SiteId) -> Vec<Reason>,
     ) -> Self {
         let records = Records::Each(names);
         Self {
@@ -205,11 +206,9 @@ impl SiteBlocker {
     }
 
     /// The names to list in the refusal. Empty if the site has no such records.
-    pub(crate) fn names(&self, state: &dyn StateRead, site_id: &SiteId) -> Vec<String> {
+    pub(crate) fn names(&self, state: &dyn StateRead, site_id: &SiteId) -> Vec<Reason> {
         match self.records {
-            Records::Any(name, exist_at) => {
-                Vec::from_iter(exist_at(state, site_id).then(|| name.to_owned()))
-            }
+            Records::Any(name, exist_at) => Vec::from_iter(exist_at(state, site_id).then(name)),
             Records::Each(names) => names(state, site_id),
         }
     }
@@ -304,8 +303,8 @@ mod tests {
         assert!(blockers.is_sorted_by(|one, next| one.position < next.position));
         blockers.truncate(16);
         let name = |blocker: &&SiteBlocker| match blocker.records {
-            Records::Any(name, _) => name,
-            Records::Each(_) => "each by name",
+            Records::Any(name, _) => crate::core::refuse::precond(name()).message,
+            Records::Each(_) => "each by name".to_owned(),
         };
         assert_eq!(
             blockers.iter().map(name).collect::<Vec<_>>().join(", "),

@@ -60,10 +60,5 @@ pub(crate) fn require_own(view: &View<'_>, key: &[u8], who: &Principal) -> Resul
         (Some(owner), _) => owner == *who,
         (None, _) => !has_receipts(view.state, key),
     };
-    ensure(is_own, || {
-        exists(
-            "key.former",
-            "This key has been used before. Make a new one.",
-        )
-    })
+    ensure(is_own, || exists(reason!("key.former")))
 }

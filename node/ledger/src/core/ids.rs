@@ -25,13 +25,7 @@ pub(crate) fn id(field: &str, value: &str) -> Result<(), Refusal> {
         && value
             .bytes()
             .all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'));
-    ensure(fits, || {
-        invalid(
-            "id.format",
-            field,
-            "An id is 1 to 32 characters of a-z, 0-9 and '-'.",
-        )
-    })
+    ensure(fits, || invalid(field, reason!("id.format")))
 }
 
 /// Like `id`, but also accepts an empty string.
@@ -46,15 +40,14 @@ pub(crate) fn id_or_none(field: &str, value: &str) -> Result<(), Refusal> {
 /// Checks that the value can be one of a payment provider's ids.
 pub(crate) fn reference(field: &str, value: &str) -> Result<(), Refusal> {
     ensure(dctrl_proto::books::is_reference(value), || {
-        let message = "A payment provider's id has 1 to 255 letters, digits and underscores.";
-        invalid("reference.format", field, message)
+        invalid(field, reason!("reference.format"))
     })
 }
 
 /// Checks that the value is a date such as `2027-01-31`.
 pub(crate) fn day(field: &str, value: &str) -> Result<(), Refusal> {
     ensure(Day::parse(value).is_some(), || {
-        invalid("day.format", field, "A day is written like 2027-01-31.")
+        invalid(field, reason!("day.format"))
     })
 }
 
@@ -73,36 +66,20 @@ pub(crate) fn slot(field: &str, value: &str) -> Result<(), Refusal> {
         && value
             .bytes()
             .all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
-    ensure(fits, || {
-        invalid(
-            "slot.format",
-            field,
-            "A slot is named by 1 to 16 letters, digits and '-'.",
-        )
-    })
+    ensure(fits, || invalid(field, reason!("slot.format")))
 }
 
 /// Checks that the value looks like an ISO 4217 currency code: three capital letters.
 pub(crate) fn currency(field: &str, value: &str) -> Result<(), Refusal> {
     let fits = value.len() == 3 && value.bytes().all(|byte| byte.is_ascii_uppercase());
-    ensure(fits, || {
-        invalid(
-            "currency.format",
-            field,
-            "A currency is three capital letters, such as EUR.",
-        )
-    })
+    ensure(fits, || invalid(field, reason!("currency.format/letters")))
 }
 
 /// Checks that a line of text is within the length limit and has no control characters.
 pub(crate) fn text(field: &str, value: &str) -> Result<(), Refusal> {
     let fits = value.len() <= TEXT_BYTES_MAX && !value.chars().any(char::is_control);
     ensure(fits, || {
-        invalid(
-            "text.format",
-            field,
-            format!("A text is at most {TEXT_BYTES_MAX} bytes, without control characters."),
-        )
+        invalid(field, reason!("text.format/short", max = TEXT_BYTES_MAX))
     })
 }
 
@@ -113,13 +90,7 @@ pub(crate) fn prose(field: &str, value: &str, bytes_max: usize) -> Result<(), Re
     };
     ensure(
         value.len() <= bytes_max && !value.chars().any(hides),
-        || {
-            invalid(
-                "text.format",
-                field,
-                format!("This text is at most {bytes_max} bytes, without control characters."),
-            )
-        },
+        || invalid(field, reason!("text.format/long", bytes_max)),
     )
 }
 
@@ -130,9 +101,7 @@ pub(crate) fn fresh(letter: char, caller: &Caller) -> String {
 
 /// Refuses the action if the id from `fresh` is already taken.
 pub(crate) fn require_free(is_free: bool) -> Result<(), Refusal> {
-    ensure(is_free, || {
-        precond("id.taken", "Ask again with another request id.")
-    })
+    ensure(is_free, || precond(reason!("id.taken")))
 }
 
 /// Validates a user-chosen name: it must not contain invisible or direction-changing characters.
@@ -152,11 +121,7 @@ pub(crate) fn name(field: &str, value: &str) -> Result<(), Refusal> {
             _ => false,
         });
     ensure(!hides && !value.trim_ascii().is_empty(), || {
-        invalid(
-            "name.format",
-            field,
-            "A name has some characters, and none that cannot be seen.",
-        )
+        invalid(field, reason!("name.format"))
     })
 }
 
@@ -173,9 +138,12 @@ pub(crate) fn member_name(field: &str, value: &str) -> Result<(), Refusal> {
 pub(crate) fn bytes32(field: &str, value: &[u8]) -> Result<(), Refusal> {
     ensure(value.len() == DIGEST_BYTES, || {
         invalid(
-            "bytes.length",
             field,
-            format!("Expected {DIGEST_BYTES} bytes, not {}.", value.len()),
+            reason!(
+                "bytes.length/exact",
+                bytes = DIGEST_BYTES,
+                length = value.len()
+            ),
         )
     })
 }

@@ -21,30 +21,26 @@ const RSA_BYTES: std::ops::RangeInclusive<usize> = 268..=1040;
 
 /// Refuses a key that is wrong in itself. An RSA key is judged with its first signature.
 pub(crate) fn check(key: &MemberKey) -> Result<(), Refusal> {
-    let wrong = |field, message| invalid("key.kind", field, message);
-    let kind =
-        KeyKind::try_from(key.kind).map_err(|_| wrong("key.kind", "There is no such kind."))?;
+    let kind = KeyKind::try_from(key.kind)
+        .map_err(|_| invalid("key.kind", reason!("key.kind/unknown")))?;
     match kind {
         // Passkeys are added with `passkey.add`.
-        KeyKind::Passkey => return Err(wrong("key.kind", "There is no such kind.")),
+        KeyKind::Passkey => return Err(invalid("key.kind", reason!("key.kind/unknown"))),
         KeyKind::Ed25519 => {
             ensure(key.public.is_empty(), || {
-                wrong("key.public", "An Ed25519 key stands in `key`.")
+                invalid("key.public", reason!("key.kind/ed25519"))
             })?;
             return public_key::check("key.key", &key.key);
         }
         KeyKind::RsaPss => ensure(RSA_BYTES.contains(&key.public.len()), || {
-            unauth("key.strength", "An RSA key has 2048 to 8192 bits.")
+            unauth(reason!("key.strength"))
         })?,
         KeyKind::Secp256k1 => ensure(address(&key.public).is_some(), || {
-            wrong(
-                "key.public",
-                "This takes an address of one key, which is not of Taproot.",
-            )
+            invalid("key.public", reason!("key.kind/address"))
         })?,
     }
     ensure(key.key == fingerprint(kind, &key.public), || {
-        wrong("key.key", "This is not the fingerprint of `public`.")
+        invalid("key.key", reason!("key.kind/fingerprint"))
     })
 }
 

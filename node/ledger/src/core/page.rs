@@ -63,7 +63,7 @@ pub(crate) fn page_rows(limit: usize) -> usize {
 }
 
 pub(crate) fn bad_cursor() -> Refusal {
-    invalid("list.cursor", "after", "The cursor is not from this list.")
+    invalid("after", reason!("list.cursor/other_list"))
 }
 
 pub(crate) fn by_id<T: Message + Default>(

@@ -34,13 +34,7 @@ pub(crate) fn check_harmless(field: &str, key: &[u8]) -> Result<(), Refusal> {
 fn require(field: &str, key: &[u8], fits: fn(&[u8; 32]) -> bool) -> Result<(), Refusal> {
     ids::bytes32(field, key)?;
     let bytes = <[u8; 32]>::try_from(key).unwrap_or_default();
-    ensure(fits(&bytes), || {
-        invalid(
-            "key.point",
-            field,
-            "This is not an acceptable Ed25519 public key.",
-        )
-    })
+    ensure(fits(&bytes), || invalid(field, reason!("key.point")))
 }
 
 fn y_of(point: &[u8; 32]) -> [u8; 32] {

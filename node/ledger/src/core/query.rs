@@ -39,7 +39,7 @@ pub fn next_deadline_ms(state: &dyn StateRead) -> Option<u64> {
 /// The receipt of the action with this id, if it has finished.
 #[must_use]
 pub fn receipt(state: &dyn StateRead, action_id: &[u8]) -> Option<Receipt> {
-    receipts::find(state, action_id)
+    receipts::find(state, action_id).map(Receipt::with_words)
 }
 
 /// The position of the last event with this topic.

@@ -97,6 +97,7 @@ pub(crate) fn digest(receipts: &[Receipt], protocol_version: u32) -> Vec<u8> {
     receipts_digest(&digests)
 }
 
+/// A receipt as it is stored, which can be without words.
 pub(crate) fn find(state: &dyn StateRead, action_id: &[u8]) -> Option<Receipt> {
     tables::read(state, &keys::receipt(action_id))
 }

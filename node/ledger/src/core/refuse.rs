@@ -1,16 +1,21 @@
-//! Short ways to say no, by code.
+//! Short ways to say no, by code. The words for each [`Reason`] are in `proto/refusals/english.txt`.
 
+mod libraries;
+
+use dctrl_proto::refusal::Reason;
 use dctrl_proto::v1::{Refusal, RefusalCode};
 
-macro_rules! by_rule {
+pub(crate) use libraries::{descriptor, module, plan, psbt};
+
+macro_rules! by_code {
     ($($name:ident = $code:ident),* $(,)?) => {
-        $(pub(crate) fn $name(rule: &str, message: impl Into<String>) -> Refusal {
-            Refusal::rule(RefusalCode::$code, rule, message)
+        $(pub(crate) fn $name(reason: Reason) -> Refusal {
+            Refusal::new(RefusalCode::$code, reason)
         })*
     };
 }
 
-by_rule! {
+by_code! {
     unauth = Unauth,
     denied = Denied,
     not_found = Notfound,
@@ -22,8 +27,8 @@ by_rule! {
 }
 
 /// The input is wrong in itself, whatever the state.
-pub(crate) fn invalid(rule: &str, field: impl Into<String>, message: impl Into<String>) -> Refusal {
-    Refusal::field(RefusalCode::Invalid, rule, field, message)
+pub(crate) fn invalid(field: impl Into<String>, reason: Reason) -> Refusal {
+    Refusal::new(RefusalCode::Invalid, reason).at(field)
 }
 
 /// `Err(refusal)` unless `holds`.

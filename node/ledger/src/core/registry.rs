@@ -80,8 +80,7 @@ pub(crate) const fn action<A: Action>() -> ActionKind {
 pub(crate) fn find(name: &str, protocol_version: u32) -> Result<&'static ActionKind, Refusal> {
     known(name, protocol_version).ok_or_else(|| {
         let (name, nearest) = (quoted(name), quoted(nearest_action(name, protocol_version)));
-        let message = format!("There is no action {name}. The nearest is {nearest}.");
-        not_found("action.name", message)
+        not_found(reason!("action.name/unknown", name, nearest))
     })
 }
 
@@ -150,11 +149,8 @@ impl ActionKind {
 }
 
 fn parse<A: Action>(payload: &[u8], protocol_version: u32) -> Result<A, Refusal> {
-    let action: A =
-        wire::decode(A::ACTION.payload, payload, protocol_version).map_err(|error| {
-            let message = format!("Not a payload of {}: {error}.", A::NAME);
-            invalid("action.payload", "payload", message)
-        })?;
+    let action: A = wire::decode(A::ACTION.payload, payload, protocol_version)
+        .map_err(|_| invalid("payload", reason!("action.payload", action = A::NAME)))?;
     if A::ACTION.has_personal_texts {
         personal::with_stand_ins(&action).check()?;
     } else {

@@ -217,19 +217,12 @@ pub fn prove(state: &dyn StateRead, reader: &Reader, key: &str) -> Result<RowPro
                 .into_iter()
                 .map(String::from_utf8_lossy)
                 .collect();
-            invalid(
-                "proof.key",
-                "key",
-                format!("A key begins with one of {}.", all.join(", ")),
-            )
+            invalid("key", reason!("proof.key", known = all.join(", ")))
         })?;
     (table.shown)(state, reader, &key[table.table.len()..])?;
-    state.get(ROOT).ok_or_else(|| {
-        unavailable(
-            "proof.rules",
-            "Rows can be proven once the upgrade has finished.",
-        )
-    })?;
+    state
+        .get(ROOT)
+        .ok_or_else(|| unavailable(reason!("proof.rules")))?;
     let (rows, value) = (
         way(state, &hash(&[key.as_bytes()])),
         state.get(key.as_bytes()),

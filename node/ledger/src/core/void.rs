@@ -122,14 +122,12 @@ pub(crate) fn refuse(scope: &mut Scope<'_>, action: &SignedAction) -> Option<Rec
     if receipts::find(scope, &id).is_some() {
         return None;
     }
-    let message = "This action ran into a fault in the program, and the operators have voided it. \
-                   It has changed nothing.";
     let receipt = Receipt {
         action_id: id.to_vec(),
         name: body.name,
         height: scope.height(),
         time_ms: scope.time_ms(),
-        refusal: Some(aborted("action.voided", message)),
+        refusal: Some(aborted(reason!("action.voided")).stored(scope.protocol_version())),
         subject: String::new(),
     };
     let latest_ms = scope.time_ms() + 2 * EXPIRY_AHEAD_MS_MAX;

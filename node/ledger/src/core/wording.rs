@@ -1,6 +1,6 @@
 //! Parts of refusals that a library could word for us, but must not.
 //!
-//! A refusal is stored in a receipt, so its text has to outlast any update of Rust or of a crate.
+//! A receipt stores the arguments of a refusal, so they have to outlast any update of Rust or of a crate.
 //! Use [`quoted`] for text from a payload: `{:?}` follows the compiler's Unicode tables.
 
 mod escaped;

@@ -30,13 +30,18 @@ pub(crate) static FEATURE: Feature = Feature {
     deadlines: &[&partners::rounds::QUEUE],
     blocks_site_removal: &[
         SiteBlocker::each(17, equipment::owned_by),
-        SiteBlocker::any(18, "contracts", |state, id| {
-            contracts::AGREED_BY_SITE.has(state, id)
-        }),
-        SiteBlocker::any(19, "goods that it has sent", |state, id| {
-            shipments::BY_ORIGIN.has(state, id)
-        }),
-        SiteBlocker::any(20, "products", owner::owns_any).reserving(owner::owns_any),
+        SiteBlocker::any(
+            18,
+            || reason!("part/site_contracts"),
+            |state, id| contracts::AGREED_BY_SITE.has(state, id),
+        ),
+        SiteBlocker::any(
+            19,
+            || reason!("part/site_goods_sent"),
+            |state, id| shipments::BY_ORIGIN.has(state, id),
+        ),
+        SiteBlocker::any(20, || reason!("part/site_products"), owner::owns_any)
+            .reserving(owner::owns_any),
     ],
     charged_to: partners::limits::charged_to,
     site_created: |scope, id| {

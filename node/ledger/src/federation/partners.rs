@@ -63,7 +63,7 @@ pub(crate) static FEATURE: Feature = Feature {
     blocks_member_leaving: visits::require_home,
     blocks_site_removal: &[SiteBlocker::any(
         14,
-        "partners to which it is open",
+        || reason!("part/site_partners"),
         |state, id| {
             let mut open = all(state).into_iter().flat_map(|one| one.site_ids);
             open.any(|site| site == id)
@@ -73,8 +73,7 @@ pub(crate) static FEATURE: Feature = Feature {
 };
 
 fn find(state: &dyn StateRead, id: &str) -> Result<Partner, Refusal> {
-    tables::read(state, &keys::partner(id))
-        .ok_or_else(|| not_found("partner", format!("There is no partner {id}.")))
+    tables::read(state, &keys::partner(id)).ok_or_else(|| not_found(reason!("partner", id)))
 }
 
 pub(crate) fn all(state: &dyn StateRead) -> Vec<Partner> {

@@ -34,12 +34,13 @@ const ALL_MAX: usize = 256;
 
 pub(crate) static RUNNING: Quota = Quota {
     things: "running side chains",
-    rule: "chain.count",
+    reason: |max| reason!("chain.count/running", max),
     max: RUNNING_MAX as u64,
     binds_sole_operator: true,
 };
 static FOUNDED: Quota = Quota {
     things: "running and closed side chains",
+    reason: |max| reason!("chain.count/founded", max),
     max: ALL_MAX as u64,
     ..RUNNING
 };
@@ -60,9 +61,11 @@ pub(crate) static FEATURE: Feature = Feature {
         ..Source::DEFAULT
     }],
     provable: &[Provable::for_officers(ANCHORS)],
-    blocks_site_removal: &[SiteBlocker::any(13, "a chain", |state, id| {
-        running(state).any(|one| one.site_id == id)
-    })],
+    blocks_site_removal: &[SiteBlocker::any(
+        13,
+        || reason!("part/site_chain"),
+        |state, id| running(state).any(|one| one.site_id == id),
+    )],
     ..Feature::NONE
 };
 
@@ -75,7 +78,7 @@ fn find(state: &dyn StateRead, name: &str) -> Result<SideChain, Refusal> {
 }
 
 fn unknown(name: &str) -> Refusal {
-    not_found("chain", format!("There is no chain {name}."))
+    not_found(reason!("chain", name))
 }
 
 pub(crate) fn running(state: &dyn StateRead) -> impl Iterator<Item = SideChain> {

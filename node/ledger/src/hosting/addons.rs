@@ -35,7 +35,7 @@ const ALL_MAX: usize = 200;
 
 pub(crate) static QUOTA: Quota = Quota {
     things: "add-ons",
-    rule: "addon.count",
+    reason: |max| reason!("addon.count/operator", max),
     max: ALL_MAX as u64,
     binds_sole_operator: true,
 };
@@ -66,9 +66,11 @@ pub(crate) static FEATURE: Feature = Feature {
     ],
     deadlines: &[&rollout::TIMEOUT],
     realign: lose_nodes,
-    blocks_site_removal: &[SiteBlocker::any(11, "add-ons", |state, id| {
-        !at(state, id).is_empty()
-    })],
+    blocks_site_removal: &[SiteBlocker::any(
+        11,
+        || reason!("part/site_addons"),
+        |state, id| !at(state, id).is_empty(),
+    )],
     ..Feature::NONE
 };
 
@@ -98,10 +100,7 @@ fn check_ids(site_id: &SiteId, id: &str) -> Result<(), Refusal> {
 }
 
 fn unknown(site_id: &SiteId, id: &str) -> Refusal {
-    not_found(
-        "addon",
-        format!("Site {site_id} has no add-on {id} for you."),
-    )
+    not_found(reason!("addon", site_id, id))
 }
 
 fn find(state: &dyn StateRead, site_id: &SiteId, id: &str) -> Result<Addon, Refusal> {

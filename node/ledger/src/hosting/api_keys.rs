@@ -30,7 +30,7 @@ const REPORT_EVERY_MS: u64 = 60 * 60 * 1000;
 /// Each node reads all keys whenever one of them, or a machine, changes.
 pub(crate) static QUOTA: Quota = Quota {
     things: "API keys",
-    rule: "api_key.count",
+    reason: |max| reason!("api_key.count", max),
     max: 50,
     binds_sole_operator: true,
 };

@@ -46,7 +46,11 @@ pub(crate) static FEATURE: Feature = Feature {
         ..Source::DEFAULT
     }],
     derived: &[Derived::Index(&BY_DIGEST)],
-    blocks_site_removal: &[SiteBlocker::any(12, "files", exist_at)],
+    blocks_site_removal: &[SiteBlocker::any(
+        12,
+        || reason!("part/site_files"),
+        exist_at,
+    )],
     ..Feature::NONE
 };
 
@@ -67,11 +71,7 @@ pub(crate) fn circle(site_id: &SiteId, shown_to: ShownTo) -> Circle {
 
 pub(crate) fn check_shown(shown_to: i32) -> Result<(), Refusal> {
     ensure(ShownTo::try_from(shown_to).is_ok(), || {
-        invalid(
-            "shown_to",
-            "shown_to",
-            "It is shown to Staff, Members or Everybody.",
-        )
+        invalid("shown_to", reason!("shown_to"))
     })
 }
 
@@ -88,24 +88,13 @@ fn check_name(site_id: &SiteId, name: &str) -> Result<(), Refusal> {
     let is_plain = !name.starts_with('.') && name.trim() == name && !name.contains(['/', '\\']);
     ensure(
         (1..=NAME_BYTES_MAX).contains(&name.len()) && is_plain,
-        || {
-            invalid(
-                "file.name",
-                "name",
-                format!(
-                    "A name has 1 to {NAME_BYTES_MAX} bytes, no folder, and no dot at its beginning."
-                ),
-            )
-        },
+        || invalid("name", reason!("file.name", max = NAME_BYTES_MAX)),
     )?;
     ids::text("name", name)
 }
 
 fn unknown(site_id: &SiteId, name: &str) -> Refusal {
-    not_found(
-        "file",
-        format!("Site {site_id} has no file {name} for you."),
-    )
+    not_found(reason!("file/unknown", site_id, name))
 }
 
 fn find(state: &dyn StateRead, site_id: &SiteId, name: &str) -> Result<SiteFile, Refusal> {
@@ -134,13 +123,11 @@ fn require_room(
         }
     }
     ensure(used <= QUOTA_BYTES && count <= QUOTA_FILES, || {
-        exhausted(
-            "file.quota",
-            format!(
-                "A site and all below it have room for {} MiB in {QUOTA_FILES} files: remove some.",
-                QUOTA_BYTES >> 20
-            ),
-        )
+        exhausted(reason!(
+            "file.quota/site",
+            max_mib = QUOTA_BYTES >> 20,
+            quota_files = QUOTA_FILES
+        ))
     })
 }
 
@@ -164,11 +151,11 @@ fn require_operator_room(
             }
         }
         ensure(used <= OPERATOR_BYTES && count <= OPERATOR_FILES, || {
-            let message = format!(
-                "One operator's sites have room for {} MiB in {OPERATOR_FILES} files: remove some.",
-                OPERATOR_BYTES >> 20
-            );
-            exhausted("file.quota", message)
+            exhausted(reason!(
+                "file.quota/operator",
+                max_mib = OPERATOR_BYTES >> 20,
+                operator_files = OPERATOR_FILES
+            ))
         })?;
     }
     Ok(())

@@ -114,8 +114,7 @@ fn consent_key(site_id: &SiteId, app_id: &str, member_id: &MemberId) -> Vec<u8> 
 }
 
 fn require_app(state: &dyn StateRead, site_id: &SiteId, id: &str) -> Result<SsoApp, Refusal> {
-    query::sso_app(state, site_id, id)
-        .ok_or_else(|| not_found("sso.app", "The club has no such application."))
+    query::sso_app(state, site_id, id).ok_or_else(|| not_found(reason!("sso.app")))
 }
 
 /// Stores an application. One that was removed is kept only while it has members to log out.

@@ -30,7 +30,7 @@ const ALL_MAX: usize = 200;
 
 pub(crate) static QUOTA: Quota = Quota {
     things: "webhooks",
-    rule: "webhook.count",
+    reason: |max| reason!("webhook.count/operator", max),
     max: ALL_MAX as u64,
     binds_sole_operator: true,
 };
@@ -45,9 +45,11 @@ pub(crate) static FEATURE: Feature = Feature {
         WebhookSwitch,
         WebhookTake
     ],
-    blocks_site_removal: &[SiteBlocker::any(9, "webhooks", |state, id| {
-        !at(state, id).is_empty()
-    })],
+    blocks_site_removal: &[SiteBlocker::any(
+        9,
+        || reason!("part/site_webhooks"),
+        |state, id| !at(state, id).is_empty(),
+    )],
     ..Feature::NONE
 };
 
@@ -61,8 +63,7 @@ fn check_ids(site_id: &SiteId, id: &str) -> Result<(), Refusal> {
 }
 
 fn find(state: &dyn StateRead, site_id: &SiteId, id: &str) -> Result<Webhook, Refusal> {
-    tables::read(state, &key(site_id, id))
-        .ok_or_else(|| not_found("webhook", format!("Site {site_id} has no webhook {id}.")))
+    tables::read(state, &key(site_id, id)).ok_or_else(|| not_found(reason!("webhook", site_id, id)))
 }
 
 pub(crate) fn at(state: &dyn StateRead, site_id: &SiteId) -> Vec<Webhook> {

@@ -31,7 +31,7 @@ pub(crate) fn find(state: &dyn StateRead, site_id: &SiteId) -> Option<Club> {
 }
 
 pub(crate) fn unknown(site_id: &SiteId) -> Refusal {
-    not_found("club", format!("There is no club at {site_id}."))
+    not_found(reason!("club", site_id))
 }
 
 /// The same, or NOTFOUND.
@@ -45,7 +45,7 @@ pub(crate) fn membership(
     member_id: &MemberId,
 ) -> Result<Membership, Refusal> {
     tables::read(state, &text(MEMBERSHIPS, member_id))
-        .ok_or_else(|| not_found("membership", format!("{member_id} is in no club.")))
+        .ok_or_else(|| not_found(reason!("membership/none", member_id)))
 }
 
 pub(crate) fn listed(site_id: &SiteId, member_id: &MemberId) -> Vec<u8> {
@@ -101,10 +101,7 @@ pub fn member_club(state: &dyn StateRead, member_id: &MemberId) -> SiteId {
 /// Refuses to change a membership that a decision has ended.
 pub(crate) fn require_unreleased(membership: &Membership) -> Result<(), Refusal> {
     ensure(!membership.released, || {
-        precond(
-            "membership.released",
-            "A decision has ended this membership.",
-        )
+        precond(reason!("membership.released"))
     })
 }
 
@@ -148,12 +145,7 @@ pub(crate) fn require_unlocked(
 ) -> Result<(), Refusal> {
     let is_locked =
         membership(state, member_id).is_ok_and(|one| is_locked_at(state, &one, site_id));
-    ensure(!is_locked, || {
-        denied(
-            "member.locked",
-            "Your tab is locked for unpaid dues. Pay them, and it is open at once.",
-        )
-    })
+    ensure(!is_locked, || denied(reason!("member.locked/tab")))
 }
 
 /// The same test for a membership that has been read.
@@ -170,9 +162,9 @@ pub(crate) fn is_locked_at(state: &dyn StateRead, one: &Membership, site_id: &Si
 pub(crate) fn require_billed(state: &dyn StateRead, member_id: &MemberId) -> Result<(), Refusal> {
     let one = membership(state, member_id)?;
     ensure(one.payer_id().is_empty() || !one.open.is_empty(), || {
-        precond(
-            "membership.payer",
-            format!("The family's dues are paid as those of {}.", one.payer_id()),
-        )
+        precond(reason!(
+            "membership.payer/family",
+            payer_id = one.payer_id()
+        ))
     })
 }

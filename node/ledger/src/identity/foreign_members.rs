@@ -37,12 +37,7 @@ pub(crate) fn is_foreign(state: &dyn StateRead, member_id: &MemberId) -> bool {
 /// Refuses to give such a one what only our members have.
 pub(crate) fn require_ours(state: &dyn StateRead, member_id: &MemberId) -> Result<(), Refusal> {
     ensure(!is_foreign(state, member_id), || {
-        denied(
-            "guest.foreign",
-            format!(
-                "{member_id} is of another federation, and gets money and roles by its contract only."
-            ),
-        )
+        denied(reason!("guest.foreign", member_id))
     })
 }
 
@@ -69,12 +64,7 @@ pub(crate) fn require_welcome(
     let may = !is_foreign(view.state, member_id)
         || (rights::has(view.state, member_id, site_id, Permission::Tab)
             && !is_shut_out(view, member_id, site_id));
-    ensure(may, || {
-        denied(
-            "guest.welcome",
-            "This site is not open to your federation now, or it does not vouch for you.",
-        )
-    })
+    ensure(may, || denied(reason!("guest.welcome")))
 }
 
 /// A guest with one more device. If there is no room, it takes the place of the first one.

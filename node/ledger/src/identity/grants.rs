@@ -50,12 +50,7 @@ pub(crate) static FEATURE: Feature = Feature {
     blocks_key: |view, caller, _| {
         let has_ended = caller.limits.is_some()
             && has_key_ended(view.state, caller.signing_member(), &caller.key);
-        ensure(!has_ended, || {
-            unauth(
-                "key.issuer",
-                "Whoever signed in this device can no longer vouch for you. Sign in again.",
-            )
-        })
+        ensure(!has_ended, || unauth(reason!("key.issuer")))
     },
     grant_ended: invitations::authority::end,
     ..Feature::NONE

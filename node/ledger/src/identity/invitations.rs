@@ -63,7 +63,7 @@ pub(crate) fn find(state: &dyn StateRead, id: &str) -> Result<IssuedInvitation, 
 }
 
 fn unknown() -> Refusal {
-    not_found("invitation", "There is no such invitation.")
+    not_found(reason!("invitation"))
 }
 
 fn save(scope: &mut Scope<'_>, issued: IssuedInvitation) {

@@ -23,7 +23,7 @@ pub(crate) const DOORS: &[u8] = b"door/";
 /// Only enabled machines count, since machines are never deleted.
 pub(crate) static ENABLED: Quota = Quota {
     things: "machines",
-    rule: "machine.quota",
+    reason: |max| reason!("machine.quota/enabled", max),
     max: 1_000,
     binds_sole_operator: false,
 };
@@ -32,6 +32,7 @@ pub(crate) static ENABLED: Quota = Quota {
 /// can move this many out of the way of a new site.
 pub(crate) static REGISTERED: Quota = Quota {
     things: "registered machines",
+    reason: |max| reason!("machine.quota/registered", max),
     max: 4_000,
     ..ENABLED
 };
@@ -63,7 +64,7 @@ pub(crate) fn find(state: &dyn StateRead, id: &MachineId) -> Result<Machine, Ref
 
 /// What is said of a machine that is not there, or hidden.
 pub(crate) fn unknown(id: &MachineId) -> Refusal {
-    not_found("machine", format!("There is no machine {id}."))
+    not_found(reason!("machine/unknown", id))
 }
 
 /// The settings of a machine that is a door.

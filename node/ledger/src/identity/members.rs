@@ -77,7 +77,7 @@ fn texts(state: &dyn StateRead, key: &[u8], value: &[u8], visit: &mut VisitText<
 /// Only those with a key count, since only they can sign. One who leaves frees their place.
 pub(crate) static QUOTA: Quota = Quota {
     things: "members",
-    rule: "member.quota",
+    reason: |max| reason!("member.quota", max),
     max: 20_000,
     binds_sole_operator: false,
 };
@@ -99,7 +99,7 @@ pub(crate) fn find(state: &dyn StateRead, id: &MemberId) -> Option<Member> {
 
 /// The same, or NOTFOUND.
 pub(crate) fn require(state: &dyn StateRead, id: &MemberId) -> Result<Member, Refusal> {
-    find(state, id).ok_or_else(|| not_found("member", format!("There is no member {id}.")))
+    find(state, id).ok_or_else(|| not_found(reason!("member/unknown", id)))
 }
 
 /// What the ledger keeps about the member's ways in.
@@ -133,8 +133,7 @@ fn check(genesis: &Genesis, problems: &mut Problems) {
         let at = format!("members[{index}]");
         problems.take(check_member(&at, member));
         if !member.keys.is_empty() {
-            let message = "Members add further keys themselves, later.";
-            problems.add("member.keys", format!("{at}.keys"), message);
+            problems.add(format!("{at}.keys"), reason!("member.keys"));
         }
         problems.take(ids.claim("genesis.duplicate", member.id.as_bytes(), at + ".id"));
     }

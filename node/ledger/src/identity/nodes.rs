@@ -178,32 +178,18 @@ pub(crate) fn row(node: &RosterNode) -> &Node {
 /// NOTFOUND.
 pub(crate) fn position(nodes: &[RosterNode], key: &[u8]) -> Result<usize, Refusal> {
     let position = nodes.iter().position(|node| row(node).key == key);
-    position.ok_or_else(|| {
-        let message = format!(
-            "No node of the present roster has the key {}.",
-            hex::encode(key)
-        );
-        not_found("node.key", message)
-    })
+    position.ok_or_else(|| not_found(reason!("node.key/unknown", key = hex::encode(key))))
 }
 
 /// Refuses a name that no voter has.
 pub(crate) fn require_voter(state: &dyn StateRead, name: &str) -> Result<(), Refusal> {
     require_named(state, name)?;
     let votes = present(state).nodes.iter().any(|one| one.name() == name);
-    ensure(votes, || {
-        let message = format!("Node {name} is a standby. This takes a node with a vote.");
-        precond("node.standby", message)
-    })
+    ensure(votes, || precond(reason!("node.standby/signer", name)))
 }
 
 /// Refuses a name that no present node has.
 pub(crate) fn require_named(state: &dyn StateRead, name: &str) -> Result<(), Refusal> {
     let is_there = present(state).all().any(|one| one.name() == name);
-    ensure(is_there, || {
-        not_found(
-            "node",
-            "There is no such node: `dctrl nodes list` has their names.",
-        )
-    })
+    ensure(is_there, || not_found(reason!("node/not_listed")))
 }

@@ -86,10 +86,7 @@ fn to_member(state: &dyn StateRead, member_id: &MemberId) -> Vec<Offer> {
 
 /// The refusal for an offer that does not exist, or is somebody else's.
 fn unknown() -> Refusal {
-    not_found(
-        "offer",
-        "There is no such offer. It may have expired, or been taken back or replaced.",
-    )
+    not_found(reason!("offer"))
 }
 
 /// The open offer with this id to a member.
@@ -120,8 +117,7 @@ pub(crate) fn prepare(view: &View<'_>, caller: &Caller, offer: Offer) -> Result<
     others.retain(|one| row(one) != row(&offer) && operator_of(one) == operator_of(&offer));
     ensure(others.len() < OPEN_MAX, || {
         let id = &offer.member_id;
-        let message = format!("{id} has not answered {OPEN_MAX} offers yet. Take some back first.");
-        exhausted("offer.count", message)
+        exhausted(reason!("offer.count", id, max = OPEN_MAX))
     })?;
     Ok(offer)
 }

@@ -81,9 +81,6 @@ pub(crate) fn require_no_peer(
     let is_peer = members::find(state, member_id)
         .is_some_and(|it| has_role(&it, Role::Operator) || has_role(&it, Role::Copayer));
     ensure(!is_peer || caller.member_id()? == member_id, || {
-        denied(
-            "member.together",
-            "An operator or copayer does that themselves.",
-        )
+        denied(reason!("member.together/themselves"))
     })
 }

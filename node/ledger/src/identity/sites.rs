@@ -46,7 +46,7 @@ pub(crate) static FEATURE: Feature = Feature {
 
 pub(crate) static QUOTA: Quota = Quota {
     things: "sites",
-    rule: "site.quota",
+    reason: |max| reason!("site.quota", max),
     max: 1_000,
     binds_sole_operator: false,
 };
@@ -66,7 +66,7 @@ pub(crate) fn find(state: &dyn StateRead, id: &SiteId) -> Option<Site> {
 
 /// The refusal for a site that does not exist or is hidden.
 pub(crate) fn unknown(id: &SiteId) -> Refusal {
-    not_found("site", format!("There is no site {id}."))
+    not_found(reason!("site/unknown", id))
 }
 
 /// All sites, by id.
@@ -115,15 +115,10 @@ fn check(genesis: &Genesis, problems: &mut Problems) {
             .iter()
             .any(|one| one.id == owner.operator_id)
         {
-            problems.add(
-                "site.operator",
-                at("operator_id"),
-                "There is no such member.",
-            );
+            problems.add(at("operator_id"), reason!("site.operator/unknown"));
         }
         if !owner.machine_ids.is_empty() {
-            let message = "In a genesis each machine names its site itself.";
-            problems.add("site.machines", at("machine_ids"), message);
+            problems.add(at("machine_ids"), reason!("site.machines/genesis"));
         }
     }
 }

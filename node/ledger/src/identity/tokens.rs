@@ -81,9 +81,7 @@ impl Action for TokenRevoke {
         };
         let own = text(REVOKED, &row(&caller.principal, ""));
         ensure(view.state.scan(&own, None, most).len() < most, || {
-            let message =
-                format!("You have revoked {most} within a month: revoke the key instead.");
-            exhausted("token.count", message)
+            exhausted(reason!("token.count", most))
         })
     }
 

@@ -105,12 +105,7 @@ pub(crate) fn of_member(state: &dyn StateRead, member_id: &MemberId) -> Vec<Memb
 }
 
 pub(crate) fn find(state: &dyn StateRead, id: u64) -> Result<MemberMail, Refusal> {
-    tables::read(state, &keys::email(id)).ok_or_else(|| {
-        not_found(
-            "mail",
-            format!("There is no mail {id} of the last 30 days."),
-        )
-    })
+    tables::read(state, &keys::email(id)).ok_or_else(|| not_found(reason!("mail", id)))
 }
 
 /// Queues an email and returns its id, or 0 if the member cannot receive it or has opted out.

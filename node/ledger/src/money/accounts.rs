@@ -41,9 +41,11 @@ pub(crate) static FEATURE: Feature = Feature {
         },
     )],
     audit: audit::full,
-    blocks_site_removal: &[SiteBlocker::any(15, "members' accounts", |state, id| {
-        state.get(&keys::terms(id)).is_some()
-    })],
+    blocks_site_removal: &[SiteBlocker::any(
+        15,
+        || reason!("part/site_members_accounts"),
+        |state, id| state.get(&keys::terms(id)).is_some(),
+    )],
     ..Feature::NONE
 };
 
@@ -61,12 +63,7 @@ pub(crate) fn require_terms(
     state: &dyn StateRead,
     site_id: &SiteId,
 ) -> Result<AccountTerms, Refusal> {
-    terms_at(state, site_id).ok_or_else(|| {
-        not_found(
-            "account.terms",
-            "This site keeps no balances. Its operator can switch them on.",
-        )
-    })
+    terms_at(state, site_id).ok_or_else(|| not_found(reason!("account.terms/no_balances")))
 }
 
 /// A member's account. One that has never been used is empty.
@@ -99,12 +96,7 @@ pub(crate) fn require_holder(
     };
     ensure(
         has_account() || !rights::roles(state, member_id, site_id).is_empty(),
-        || {
-            not_found(
-                "account.member",
-                format!("{member_id} has no role at this site."),
-            )
-        },
+        || not_found(reason!("account.member/no_role", member_id)),
     )
 }
 
@@ -124,13 +116,9 @@ pub(crate) fn save(scope: &mut Scope<'_>, account: SiteAccount) {
 /// Refuses an amount above the limit, or below `least`.
 pub(crate) fn check_amount(field: &str, amount: u64, least: u64) -> Result<(), Refusal> {
     ensure(amount >= least, || {
-        invalid(
-            "account.amount",
-            field,
-            "The amount has to be more than zero.",
-        )
+        invalid(field, reason!("account.amount/zero"))
     })?;
     ensure(amount <= AMOUNT_MAX, || {
-        invalid("account.amount", field, "The amount is too large.")
+        invalid(field, reason!("account.amount/too_large"))
     })
 }

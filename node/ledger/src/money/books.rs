@@ -27,9 +27,11 @@ pub(crate) static FEATURE: Feature = Feature {
         table: keys::ACCOUNTS,
         shown: query::require_account,
     }],
-    blocks_site_removal: &[SiteBlocker::any(2, "a budget", |state, id| {
-        budget_sats(state, id) > Sats::ZERO
-    })],
+    blocks_site_removal: &[SiteBlocker::any(
+        2,
+        || reason!("part/site_budget"),
+        |state, id| budget_sats(state, id) > Sats::ZERO,
+    )],
     ..Feature::NONE
 };
 

@@ -12,6 +12,7 @@ pub(crate) mod settle;
 pub(crate) mod unbacked;
 mod upgrade;
 
+use dctrl_proto::refusal::Reason;
 use dctrl_proto::v1::{DebtLimit, MemberId, OperatorDebt, Refusal, Sats};
 
 use crate::StateRead;
@@ -70,10 +71,10 @@ pub(crate) fn of(view: &View<'_>, operator_id: &MemberId) -> OperatorDebt {
 }
 
 /// The debtor's name for use in messages.
-pub(crate) fn name(operator_id: &MemberId) -> &str {
+pub(crate) fn name(operator_id: &MemberId) -> Reason {
     match operator_id.as_str() {
-        "" => "the federation's staff",
-        id => id,
+        "" => reason!("part/debtor_staff"),
+        id => reason!("part/debtor_operator", id),
     }
 }
 
@@ -94,11 +95,7 @@ pub(crate) fn are_unknown(view: &View<'_>) -> bool {
 
 /// Refuses what depends on the debts while they are not known.
 pub(crate) fn require_known(view: &View<'_>) -> Result<(), Refusal> {
-    ensure(!are_unknown(view), || {
-        let message = "The federation is going through its books after an upgrade. Try again in \
-                       a few minutes.";
-        unavailable("debt.upgrade", message)
-    })
+    ensure(!are_unknown(view), || unavailable(reason!("debt.upgrade")))
 }
 
 /// How much more an operator may come to owe.
@@ -120,11 +117,7 @@ pub(crate) fn require_room(
         let debt = of(view, operator_id);
         let (who, total) = (name(operator_id), debt.total_sats());
         let limit = debt.limit_sats.unwrap_or_default();
-        let message = format!(
-            "The debt of {who} is {total} sats, and may be {limit} at most. Pay some of it into \
-             the wallet first, or ask the operators for a higher limit."
-        );
-        exhausted("debt.limit", message)
+        exhausted(reason!("debt.limit", who, total, limit))
     })
 }
 
@@ -136,7 +129,7 @@ pub(crate) fn check_limit(state: &dyn StateRead, limit: &DebtLimit) -> Result<()
         members::require(state, &limit.operator_id)?;
     }
     ensure(limit.sats_max <= SATS_MAX, || {
-        invalid("debt.sats", field, "That is more than there will ever be.")
+        invalid(field, reason!("debt.sats"))
     })
 }
 

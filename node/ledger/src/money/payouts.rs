@@ -159,9 +159,7 @@ fn id_of(caller: &Caller) -> String {
 /// Refuses an action whose payout's id is taken.
 pub(crate) fn require_free_id(view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
     let free = keep::find(view.state, &id_of(caller)).is_err();
-    ensure(free, || {
-        precond("payout.id", "Propose again with another request id.")
-    })
+    ensure(free, || precond(reason!("payout.id/taken")))
 }
 
 /// A payout that this caller has just ordered, empty.

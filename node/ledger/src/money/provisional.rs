@@ -165,11 +165,7 @@ pub(crate) fn require_final(view: &View<'_>, account: &str, wanted: Sats) -> Res
 
 pub(crate) fn not_final(view: &View<'_>, sats: Sats) -> Refusal {
     let depth = view.policy().final_depth;
-    let message = format!(
-        "{sats} sats come from bitcoin payments that are not final yet. Try again when they have \
-         {depth} confirmations."
-    );
-    precond("payment.not_final", message)
+    precond(reason!("payment.not_final", sats, depth))
 }
 
 /// Whether the account of a sale or of dues holds so many provisional payments that more must wait.

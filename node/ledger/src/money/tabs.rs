@@ -105,8 +105,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, tab: &Tab) {
 /// Refuses an amount that is none.
 pub(crate) fn amount(sats: Sats) -> Result<(), Refusal> {
     ensure((Sats(1)..=SATS_MAX).contains(&sats), || {
-        let message = "An amount is 1 to 21 million bitcoin in satoshi.";
-        invalid("tab.amount", "sats", message)
+        invalid("sats", reason!("tab.amount"))
     })
 }
 
@@ -116,10 +115,7 @@ pub(crate) fn not_frozen(
     prepaid_balance: &PrepaidBalance,
 ) -> Result<(), Refusal> {
     let debt = prepaid_balance::debt_sats(state, prepaid_balance);
-    ensure(debt == Sats::ZERO, || {
-        let message = format!("{debt} sats of payments that vanished are owed first.");
-        denied("tab.frozen", message)
-    })
+    ensure(debt == Sats::ZERO, || denied(reason!("tab.frozen", debt)))
 }
 
 /// Refuses to give away more than there is; a credit limit is for buying.
@@ -131,7 +127,7 @@ pub(crate) fn owns(
     not_frozen(state, prepaid_balance)?;
     let own = prepaid_balance::own_sats(state, prepaid_balance);
     ensure(sats <= own, || {
-        precond("tab.balance", format!("There are {own} sats, not {sats}."))
+        precond(reason!("tab.balance/own", own, sats))
     })
 }
 
@@ -142,8 +138,7 @@ pub(crate) fn can_spend(view: &View<'_>, member_id: &MemberId, sats: Sats) -> Re
     provisional::require_few(view, &tab.credit(), sats)?;
     let available = self::view(view.state, member_id).available_sats;
     ensure(sats <= available, || {
-        let message = format!("{available} sats can be spent, not {sats}.");
-        precond("tab.balance", message)
+        precond(reason!("tab.balance/available", available, sats))
     })
 }
 
@@ -156,7 +151,7 @@ pub(crate) fn has_room(
     let balance = prepaid_balance::balance_sats(state, &PrepaidBalance::tab(member_id));
     let after = balance.saturating_add(sats.saturating_signed());
     ensure(after.positive_part() <= SATS_MAX, || {
-        precond("tab.overflow", "That is more than there will ever be.")
+        precond(reason!("tab.overflow"))
     })
 }
 

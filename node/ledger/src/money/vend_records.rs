@@ -29,7 +29,7 @@ pub(crate) fn find(state: &dyn StateRead, id: &str) -> Result<Vend, Refusal> {
 }
 
 pub(crate) fn no_vend(id: &str) -> Refusal {
-    not_found("vend", format!("There is no vend {id}."))
+    not_found(reason!("vend", id))
 }
 
 /// The vend to which an address was given.

@@ -33,10 +33,7 @@ pub(crate) fn require_watched(view: &View<'_>) -> Result<(), Refusal> {
     address::require_wallet(view.genesis.has_wallet())?;
     let is_watched = view.decided.wallets.is_none() || !payments::tip(view.state).hash.is_empty();
     ensure(is_watched, || {
-        unavailable(
-            "wallet.unwatched",
-            "The nodes do not see bitcoin's blocks yet, so they would miss a payment.",
-        )
+        unavailable(reason!("wallet.unwatched/not_yet"))
     })
 }
 
@@ -48,10 +45,7 @@ pub(crate) fn require_seen(view: &View<'_>) -> Result<(), Refusal> {
         .iter()
         .filter(|seat| !payments::query::is_blind(view.state, **seat));
     ensure(seeing.count() >= view.federation.quorum(), || {
-        unavailable(
-            "wallet.unwatched",
-            "The nodes do not see bitcoin right now, so they would miss a payment.",
-        )
+        unavailable(reason!("wallet.unwatched/now"))
     })
 }
 

@@ -152,13 +152,7 @@ pub fn signed_by(
     limit: usize,
 ) -> Result<PersonalData, Refusal> {
     let (member, meta) = (members::require(state, member_id)?, tables::meta(state));
-    let from = hex::decode(from).map_err(|_| {
-        invalid(
-            "page.after",
-            "receipts_from",
-            "The cursor is not from this list.",
-        )
-    })?;
+    let from = hex::decode(from).map_err(|_| invalid("receipts_from", reason!("page.after")))?;
     let prefixes =
         BTreeSet::from_iter(members::all_keys(&member).map(|key| keys::request(key, &[])));
     let mut requests = prefixes.iter().flat_map(|prefix| {
@@ -181,7 +175,7 @@ pub fn signed_by(
     let own = |(request, id): &(Vec<u8>, Vec<u8>)| {
         receipts::find(state, id).filter(|receipt| !is_earlier(request, receipt))
     };
-    let mut receipts = Vec::from_iter(part.iter().filter_map(own));
+    let mut receipts = Vec::from_iter(part.iter().filter_map(own).map(Receipt::with_words));
     receipts.sort_by_key(|one| one.height);
     Ok(PersonalData {
         height: meta.height,

@@ -23,6 +23,7 @@ use crate::core::index::{Derived, Index};
 use crate::core::refuse::not_found;
 use crate::core::scope::Scope;
 use crate::core::tree::Provable;
+use crate::core::wording::quoted;
 use crate::core::{ids, tables};
 use actions::set_product::check_product;
 pub(crate) use actions::set_product::{next_version, save_product};
@@ -79,10 +80,8 @@ pub(crate) fn slot(
     machine_id: &MachineId,
     slot: &str,
 ) -> Result<Slot, Refusal> {
-    tables::read(state, &keys::slot(machine_id, slot)).ok_or_else(|| {
-        let message = format!("Machine {machine_id} has no slot {slot}.");
-        not_found("slot", message)
-    })
+    tables::read(state, &keys::slot(machine_id, slot))
+        .ok_or_else(|| not_found(reason!("slot", machine_id, slot)))
 }
 
 fn check(genesis: &Genesis, problems: &mut Problems) {
@@ -99,8 +98,10 @@ fn check(genesis: &Genesis, problems: &mut Problems) {
         check_slot(genesis, slot, &at, problems);
         let same = |other: &Slot| other.machine_id == slot.machine_id && other.slot == slot.slot;
         if let Some(first) = genesis.slots[..index].iter().position(same) {
-            let message = format!("The same stands at slots[{first}].");
-            problems.add("genesis.duplicate", format!("{at}.slot"), message);
+            problems.add(
+                format!("{at}.slot"),
+                reason!("genesis.duplicate/slot", first),
+            );
         }
     }
 }
@@ -108,20 +109,28 @@ fn check(genesis: &Genesis, problems: &mut Problems) {
 fn check_slot(genesis: &Genesis, slot: &Slot, at: &str, problems: &mut Problems) {
     problems.take(ids::slot(&format!("{at}.slot"), &slot.slot));
     if !genesis.machines.iter().any(|one| one.id == slot.machine_id) {
-        let message = format!("There is no machine {:?}.", slot.machine_id);
-        problems.add("genesis.machine", format!("{at}.machine_id"), message);
+        problems.add(
+            format!("{at}.machine_id"),
+            reason!("genesis.machine", machine_id = quoted(&slot.machine_id)),
+        );
     }
     if !genesis.products.iter().any(|one| one.id == slot.product_id) {
-        let message = format!("There is no product {:?}.", slot.product_id);
-        problems.add("genesis.product", format!("{at}.product_id"), message);
+        problems.add(
+            format!("{at}.product_id"),
+            reason!("genesis.product", product_id = quoted(&slot.product_id)),
+        );
     }
     if !(1..=CAPACITY_MAX).contains(&slot.capacity) {
-        let message = format!("A slot holds 1 to {CAPACITY_MAX} units.");
-        problems.add("slot.capacity", format!("{at}.capacity"), message);
+        problems.add(
+            format!("{at}.capacity"),
+            reason!("slot.capacity/range", max = CAPACITY_MAX),
+        );
     }
     if slot.stock > slot.capacity {
-        let message = format!("{} units do not fit.", slot.stock);
-        problems.add("slot.capacity", format!("{at}.stock"), message);
+        problems.add(
+            format!("{at}.stock"),
+            reason!("slot.capacity/stock", stock = slot.stock),
+        );
     }
 }
 

@@ -21,9 +21,8 @@ pub(crate) fn check(field: &str, lines: &[BasketLine]) -> Result<(), Refusal> {
         .all(|line| (1..=COUNT_MAX).contains(&line.count));
     ensure((1..=LINES_MAX).contains(&lines.len()) && counts_fit, || {
         invalid(
-            "sale.lines",
             field,
-            format!("A purchase has 1 to {LINES_MAX} lines, of 1 to {COUNT_MAX} units each."),
+            reason!("sale.lines", lines_max = LINES_MAX, count_max = COUNT_MAX),
         )
     })?;
     lines.iter().try_for_each(|line| {
@@ -35,16 +34,11 @@ pub(crate) fn check(field: &str, lines: &[BasketLine]) -> Result<(), Refusal> {
 }
 
 pub(crate) fn require_fridge(machine: &Machine) -> Result<(), Refusal> {
-    ensure(machine.is_fridge, || {
-        precond("machine.fridge", "This machine sells one item at a time.")
-    })
+    ensure(machine.is_fridge, || precond(reason!("machine.fridge")))
 }
 
 fn changed() -> Refusal {
-    precond(
-        "sale.price",
-        "The goods or their prices have just changed. Nothing was bought.",
-    )
+    precond(reason!("sale.price"))
 }
 
 /// A line's product, at the price that everybody pays.
@@ -67,10 +61,11 @@ pub(crate) fn priced(
     let price = |seen: &BasketLine| {
         let product = offered(view, &machine.id, seen)?;
         let line = BasketLine::of(&seen.slot, &product, currency, seen.count).ok_or_else(|| {
-            precond(
-                "account.price",
-                format!("{} has no price in {currency}.", product.name),
-            )
+            precond(reason!(
+                "account.price/named_product",
+                name = product.name,
+                currency
+            ))
         })?;
         let (lower, _) = own.price_in(view, Unit::Currency(currency), &product, line.price);
         Ok(BasketLine {
@@ -108,12 +103,7 @@ pub(crate) fn in_sats(
 ) -> Result<(Sats, Cost), Refusal> {
     let (mut sats, mut parts) = (Sats::ZERO, Vec::new());
     for line in lines {
-        ensure(!line.returned, || {
-            precond(
-                "sale.returned",
-                "Deposits are paid back to site accounts only.",
-            )
-        })?;
+        ensure(!line.returned, || precond(reason!("sale.returned")))?;
         let product = offered(view, &machine.id, line)?;
         for price in product
             .price
@@ -126,7 +116,7 @@ pub(crate) fn in_sats(
         }
     }
     ensure(sats <= SATS_MAX, || {
-        precond("product.price", "The price is more than there is.")
+        precond(reason!("product.price/too_large"))
     })?;
     let fiat = match parts.first() {
         Some((Price::PriceFiat(FiatPrice { currency, .. }), _)) => {

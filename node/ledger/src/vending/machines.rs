@@ -65,8 +65,12 @@ pub(crate) fn save(scope: &mut Scope<'_>, machine: Machine) {
 fn same_incarnation(machine: &Machine, incarnation: u32) -> Result<(), Refusal> {
     ensure(machine.incarnation == incarnation, || {
         let (id, current) = (&machine.id, machine.incarnation);
-        let message = format!("Machine {id} is at incarnation {current}, not {incarnation}.");
-        precond("machine.incarnation", message)
+        precond(reason!(
+            "machine.incarnation/other",
+            id,
+            current,
+            incarnation
+        ))
     })
 }
 

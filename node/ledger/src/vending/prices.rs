@@ -49,9 +49,11 @@ pub(crate) static FEATURE: Feature = Feature {
     personal: &[PersonalTable::of_texts(LISTS, texts)],
     deadlines: &[&DAYS],
     conclude: follow_machines,
-    blocks_site_removal: &[SiteBlocker::any(7, "price lists", |state, id| {
-        !of(state, id).is_empty()
-    })],
+    blocks_site_removal: &[SiteBlocker::any(
+        7,
+        || reason!("part/site_price_lists"),
+        |state, id| !of(state, id).is_empty(),
+    )],
     ..Feature::NONE
 };
 

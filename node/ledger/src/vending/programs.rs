@@ -56,9 +56,11 @@ pub(crate) static FEATURE: Feature = Feature {
     }],
     deadlines: &[&HOURS, &due::NEXT_BLOCK, &due::MACHINES],
     conclude: due::work,
-    blocks_site_removal: &[SiteBlocker::any(10, "programs", |state, id| {
-        !at(state, id).is_empty()
-    })],
+    blocks_site_removal: &[SiteBlocker::any(
+        10,
+        || reason!("part/site_programs"),
+        |state, id| !at(state, id).is_empty(),
+    )],
     ..Feature::NONE
 };
 
@@ -95,8 +97,7 @@ fn check_ids(site_id: &SiteId, id: &str) -> Result<(), Refusal> {
 }
 
 fn find(state: &dyn StateRead, site_id: &SiteId, id: &str) -> Result<Program, Refusal> {
-    tables::read(state, &key(site_id, id))
-        .ok_or_else(|| not_found("program", format!("Site {site_id} has no program {id}.")))
+    tables::read(state, &key(site_id, id)).ok_or_else(|| not_found(reason!("program", site_id, id)))
 }
 
 pub(crate) fn at(state: &dyn StateRead, site_id: &SiteId) -> Vec<Program> {

@@ -30,10 +30,12 @@ pub(crate) static FEATURE: Feature = Feature {
     actions: actions![RouteSet, SlotVisit, StockReceive, StockSend],
     records: &[shipments::SHIPMENTS],
     derived: &[Derived::Index(&shipments::BY_SITE)],
-    blocks_site_removal: &[
-        SiteBlocker::any(5, "goods on their way", shipments::exist_at)
-            .reserving(shipments::exist_at),
-    ],
+    blocks_site_removal: &[SiteBlocker::any(
+        5,
+        || reason!("part/site_goods_expected"),
+        shipments::exist_at,
+    )
+    .reserving(shipments::exist_at)],
     ..Feature::NONE
 };
 

@@ -91,8 +91,7 @@ pub(crate) fn ordered(
     let key = keys::order(&machine.id, machine.incarnation, sequence);
     let vend_id = state.get(&key).ok_or_else(|| {
         let last = machine.last_sequence;
-        let message = format!("There is no order {sequence}; the last one was {last}.");
-        precond("machine.sequence", message)
+        precond(reason!("machine.sequence", sequence, last))
     })?;
     let vend_id = String::from_utf8(vend_id).expect("a vend's id is text");
     Ok(tables::must(vend_records::find(state, &vend_id)))

@@ -13,6 +13,7 @@ mod mutate;
 mod novelty;
 mod player;
 mod recorder;
+mod refusals;
 mod replay;
 mod side_chain;
 mod sources;

@@ -3,6 +3,7 @@
 use std::io::{Read, read_to_string};
 
 use dctrl_in_process::{Federation, Options, Rest, User, snapshot};
+use dctrl_proto::action::action_id;
 use serde_json::json;
 
 #[test]
@@ -29,6 +30,31 @@ fn records_are_read_and_actions_are_drafted_signed_and_submitted() {
     operator.cli("tab cash alice --sats 1000 --reason cash");
     assert_eq!(give(300).field("stage"), "Final");
     assert_eq!(rest.get("tabs/alice").json()["tab"]["balance_sats"], 700);
+}
+
+#[test]
+fn a_refusal_in_a_block_is_proven_and_has_its_words() {
+    let federation = Federation::start();
+    let alice = federation.user("alice");
+    let (rest, key) = (alice.rest(), alice.identity());
+    let gift = json!({"to_member_id": "operator", "sats": 100});
+    // The second gift is admitted unless the first one's block overtakes it, which is rare.
+    let give_twice = |_| {
+        federation
+            .operator()
+            .cli("tab cash alice --sats 100 --reason cash");
+        let [first, second] = [(); 2].map(|()| rest.sign(&key, "tab.transfer", &gift).unwrap());
+        let both = json!({"action": first, "following": [second], "wait_for": "Final"});
+        (rest.post("actions", &both).json()["following_taken"] == 1).then_some(second)
+    };
+    let second = (0..20).find_map(give_twice).unwrap();
+
+    let id = hex::encode(action_id(&serde_json::from_value(second).unwrap()));
+    let shown = alice.json(&format!("action {id} --wait final"));
+    assert!(shown["final"].is_object(), "{shown}");
+    let refusal = &shown["receipt"]["refusal"];
+    assert_eq!(refusal["reason"], "tab.balance/own");
+    assert_eq!(refusal["message"], "There are 0 sats, not 100.");
 }
 
 #[test]

@@ -9,7 +9,7 @@ use dctrl_proto::{
     action::action_id,
     receipt::{receipt_digest, receipts_digest},
     status::from_status,
-    v1::{BusBody, GetActionRequest, RefusalCode, SignedAction, Stage, bus_body::Event},
+    v1::{BusBody, GetActionRequest, Receipt, RefusalCode, SignedAction, Stage, bus_body::Event},
 };
 use prost::Message;
 use tonic::Code;
@@ -113,13 +113,16 @@ async fn a_refusal_of_the_federation_is_final_with_its_reason_and_its_proof() {
     let refused = client.get_action(said).await.unwrap().into_inner();
     assert_eq!(refused.stage(), Stage::Refused);
     let receipt = refused.receipt.unwrap();
-    assert_eq!(
-        receipt.refusal.clone().unwrap().code(),
-        RefusalCode::Aborted
-    );
+    let refusal = receipt.refusal.clone().unwrap();
+    assert_eq!(refusal.code(), RefusalCode::Aborted);
+    assert_eq!(refusal.message, "The product is at version 1, not 0.");
 
-    let proof = refused.proof.unwrap();
-    assert_eq!(proof.receipt, receipt.encode_to_vec());
+    // A client that compares the receipt in `proof` with the other one must not get this proof.
+    assert_eq!(refused.proof, None);
+    let proof = refused.refusal_proof.unwrap();
+    let proven = Receipt::decode(proof.receipt.as_slice()).unwrap();
+    assert_eq!(proven.refusal.as_ref().unwrap().message, "");
+    assert_eq!(proven.with_words(), receipt);
     let digests: Vec<[u8; 32]> = proof
         .digests
         .iter()

@@ -72,6 +72,7 @@ refusal-node-instance = Ein Knoten kann nur mit einem neuen Schlüssel oder von 
 refusal-node-key = Dieser Schlüssel gehört zu keinem jetzigen Knoten oder ist für einen neuen schon vergeben. Prüfe ihn.
 refusal-node-last = Der letzte Knoten muss bleiben.
 refusal-node-leave = Dein Knoten verlässt den Verbund bereits.
+refusal-node-migrating = Die Server wechseln gerade auf eine neue Version. Versuche es noch einmal, wenn sie fertig sind.
 refusal-node-name = Dieser Name ist schon vergeben oder passt nicht zum Schlüssel des Knotens.
 refusal-node-not-ready = Der Reserveserver hat noch nicht aufgeholt oder zuletzt nicht gemeldet, dass er bereit ist. Versuch es später noch einmal.
 refusal-protocol-version = Dafür müssen erst alle Server aktualisiert werden. Bitte einen Betreiber, die neueste Version zu installieren.

@@ -154,6 +154,7 @@ pub fn sections(data: &PersonalData) -> Vec<Section> {
     let mut receipts = data.receipts.clone();
     for refusal in receipts.iter_mut().filter_map(|one| one.refusal.as_mut()) {
         refusal.message = text::refusal(refusal);
+        (refusal.reason, refusal.arguments) = Default::default();
     }
     for (kind, records) in [
         ("membership_history", history.collect()),

@@ -1,6 +1,6 @@
 //! Translates sentences that the ledger or a node has written.
 //!
-//! The ledger's English is part of its digests, so it cannot come from a translation file. Instead,
+//! Such a sentence arrives in English, from a record or from the catalogue of refusals. So
 //! `locales/en/` repeats each such sentence as a message `recorded-…`, by which it is recognised.
 //! If it has a word that the pages do not use, they show its attribute `.shown` instead.
 //!
@@ -406,6 +406,9 @@ mod tests {
         );
         for folder in SOURCES {
             read_code(&root.join(folder), &mut code);
+        }
+        for text in dctrl_proto::refusal::catalogue::ENGLISH.values() {
+            code.extend(["\"", text, "\"\n"]);
         }
         let code = code.replace("\\\"", "\"");
         let fragments: BTreeSet<&str> = code.split(['"', '{', '}']).collect();

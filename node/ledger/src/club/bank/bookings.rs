@@ -39,13 +39,7 @@ fn check_invoice(part: &BankPart, is_returned: bool) -> Result<(), Refusal> {
         && count.bytes().all(|byte| byte.is_ascii_digit());
     ensure(
         part.invoice_id.is_empty() || (is_own && is_returned && !part.to_balance),
-        || {
-            invalid(
-                "bank.booking",
-                "booking.parts",
-                "Only dues that went back name an invoice, and it is that member's.",
-            )
-        },
+        || invalid("booking.parts", reason!("bank.booking/invoice")),
     )
 }
 
@@ -58,19 +52,14 @@ pub(in crate::club) fn require_part(
 ) -> Result<(), Refusal> {
     let (state, id) = (view.state, &survivor(view, &club.site_id, &part.member_id));
     if part.to_balance {
-        let terms = dues::in_currency::account_terms(state, club).ok_or_else(|| {
-            precond(
-                "account.terms",
-                "The club keeps no balances in the currency of its dues.",
-            )
-        })?;
+        let terms = dues::in_currency::account_terms(state, club)
+            .ok_or_else(|| precond(reason!("account.terms/currency")))?;
         return accounts::require_holder(state, &terms, &club.site_id, id);
     }
     let membership = club_records::membership(state, id)
         .ok()
         .filter(|one| one.site_id == club.site_id);
-    let membership =
-        membership.ok_or_else(|| not_found("bank.member", format!("{id} is not in this club.")))?;
+    let membership = membership.ok_or_else(|| not_found(reason!("bank.member", id)))?;
     dues::require_transfer(state, &membership, part.amount, goes_back)
 }
 
@@ -85,20 +74,12 @@ fn require_chargeable(view: &View<'_>, club: &Club, booking: &BankBooking) -> Re
     let is_present = membership.standing().runs() && membership.site_id == club.site_id;
     ensure(
         was_debited && is_present && membership.open.len() < OPEN_MAX,
-        || {
-            precond(
-                "bank.fee",
-                "A fee is charged only to a present member whose direct debit has come back.",
-            )
-        },
+        || precond(reason!("bank.fee/not_returned")),
     )?;
     // A notice, and a payment that leaves the chain, have to find the invoices behind the fees.
     let fees = recent.iter().take_while(|one| one.is_fee()).count();
     ensure(fees < FEES_IN_A_ROW_MAX, || {
-        precond(
-            "bank.fee",
-            "A member is charged at most four fees between two invoices for dues.",
-        )
+        precond(reason!("bank.fee/too_many"))
     })
 }
 
@@ -188,22 +169,12 @@ pub(in crate::club) fn check(it: &BankBooking) -> Result<(), Refusal> {
         && it.fee_invoice_id.is_empty()
         && !it.is_of_line;
     ensure(is_sound, || {
-        invalid(
-            "bank.booking",
-            "booking",
-            "A booking has 1 to 1000 parts, and names each member once.",
-        )
+        invalid("booking", reason!("bank.booking/parts"))
     })?;
     let is_return = it.returned && matches!(&it.parts[..], [only] if !only.to_balance);
     ensure(
         !it.charge_fee || (is_return && it.fee <= CHARGED_FEE_MAX),
-        || {
-            invalid(
-                "bank.fee",
-                "booking.charge_fee",
-                "A member is charged only for a returned debit, and no more than 50.00.",
-            )
-        },
+        || invalid("booking.charge_fee", reason!("bank.fee/amount")),
     )
 }
 
@@ -214,7 +185,7 @@ pub(in crate::club) fn require_past(
 ) -> Result<(), Refusal> {
     ensure(
         dues::day(day) <= club.latest_booking_day(view.time_ms),
-        || precond("dues.until", "That day has not come yet."),
+        || precond(reason!("dues.until")),
     )
 }
 
@@ -353,7 +324,7 @@ impl Action for BankUndo {
             view.state,
             &key(&self.site_id, &self.booked_on, &self.transfer_id),
         )
-        .ok_or_else(|| not_found("bank.booking", "No such transfer is booked."))?;
+        .ok_or_else(|| not_found(reason!("bank.booking/unknown")))?;
         if it.is_of_line {
             let line = treasury::lines::find(view.state, &self.site_id, &it.booked_on, &it.id)?;
             treasury::require_unreversed(view.state, &self.site_id, &line)?;

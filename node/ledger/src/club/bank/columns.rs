@@ -30,11 +30,7 @@ impl Action for BankColumnsSet {
         ids::id("columns.layout", &it.layout)?;
         ids::id_or_none("columns.dates", &it.dates)?;
         ensure(it.columns.len() <= COLUMNS_MAX, || {
-            invalid(
-                "bank.columns",
-                "columns",
-                "A club remembers up to 64 columns of a file.",
-            )
+            invalid("columns", reason!("bank.columns"))
         })?;
         it.columns.iter().try_for_each(|column| {
             ids::id("columns.field", &column.field.replace('_', "-"))?;

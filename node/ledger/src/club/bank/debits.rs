@@ -48,11 +48,7 @@ impl Action for DebitStart {
         let is_sound = (1..=PARTS_MAX).contains(&self.invoice_ids.len())
             && self.invoice_ids.is_sorted_by(|one, next| one < next);
         ensure(is_sound, || {
-            invalid(
-                "debit.invoices",
-                "invoice_ids",
-                "A direct debit has 1 to 1000 invoices, in ascending order.",
-            )
+            invalid("invoice_ids", reason!("debit.invoices"))
         })?;
         self.invoice_ids
             .iter()
@@ -62,36 +58,19 @@ impl Action for DebitStart {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
         let club = for_treasurer(view, caller, Self::ACTION, &self.site_id)?;
         let details = invoicing::find(view.state, &self.site_id, 0);
-        ensure(club.can_debit(&details), || {
-            precond(
-                "debit.club",
-                "Direct debits need dues in euros, the club's IBAN and its creditor ID.",
-            )
-        })?;
+        ensure(club.can_debit(&details), || precond(reason!("debit.club")))?;
         let today = club.clocks().day(view.time_ms);
         let earliest = today.plus(details.debit_notice_days);
         ensure(
             (earliest..=today.plus(DEBIT_AHEAD_DAYS_MAX)).contains(&dues::day(&self.collect_on)),
-            || {
-                precond(
-                    "debit.day",
-                    format!(
-                        "Members need their notice, so choose a day from {earliest} on, within 90 days."
-                    ),
-                )
-            },
+            || precond(reason!("debit.day", earliest)),
         )?;
         for id in &self.invoice_ids {
             let membership = club_records::membership(view.state, &DuesInvoice::member_in(id));
             let is_own = membership.is_ok_and(|one| one.site_id == self.site_id && !one.released);
             ensure(
                 is_own && invoices::find(view.state, id).is_ok_and(|one| one.is_collectable()),
-                || {
-                    precond(
-                        "debit.invoice",
-                        format!("The invoice {id} is not open, or is being collected already."),
-                    )
-                },
+                || precond(reason!("debit.invoice", id)),
             )?;
         }
         Ok(())
@@ -149,12 +128,7 @@ impl Action for DebitCancel {
             &numbered(DEBITS, &self.site_id, self.number.into()),
         )
         .filter(|debit: &DirectDebit| !debit.is_cancelled)
-        .ok_or_else(|| {
-            not_found(
-                "debit.number",
-                "There is no such direct debit, or it is cancelled already.",
-            )
-        })
+        .ok_or_else(|| not_found(reason!("debit.number")))
     }
 
     fn execute(self, mut debit: DirectDebit, scope: &mut Scope<'_>, _: &Caller) -> String {

@@ -43,7 +43,7 @@ impl Action for CardBook {
         }
         lines::check_contents(&line)?;
         ensure(!line.references.is_empty(), || {
-            invalid("books.line", "line.references", "Name the transaction.")
+            invalid("line.references", reason!("books.line/transaction"))
         })
     }
 
@@ -53,7 +53,7 @@ impl Action for CardBook {
         require_account(&account, &self.account_id)?;
         let said = self.line.clone().unwrap_or_default();
         ensure(!query::has_card_line(state, site_id, &said), || {
-            exists("card.booked", "This transaction is booked already.")
+            exists(reason!("card.booked"))
         })?;
         let line = BookLine {
             id: format!("{LINE_PREFIX}{}", hex::encode(&caller.action_id[..8])),

@@ -22,7 +22,7 @@ use crate::money::card_accounts;
 const REMOVED_MAX: usize = 20;
 
 fn no_card() -> Refusal {
-    not_found("card.missing", "No such card is saved.")
+    not_found(reason!("card.missing"))
 }
 
 impl Action for CardSave {
@@ -45,28 +45,19 @@ impl Action for CardSave {
         require_account(&account, &self.account_id)?;
         // A later card needs a later time, so one far ahead would shut out all others for good.
         ensure(self.checkout_ms <= view.time_ms + DAY_MS, || {
-            precond(
-                "card.time",
-                "The time at which this card was entered is more than a day ahead.",
-            )
+            precond(reason!("card.time"))
         })?;
         let checkout = (self.checkout_ms, self.checkout_id.as_str());
         ensure(
             query::takes_card(state, site_id, member_id, checkout),
-            || {
-                let message = "This card is known already, or its holder is not in the club.";
-                exists("card.known", message)
-            },
+            || exists(reason!("card.known")),
         )?;
         let before = card_accounts::card(state, site_id, member_id);
         // Cards of another account are out of the node's reach.
         let before = Some(before).filter(|it| it.account_id == self.account_id);
         let before = before.unwrap_or_default();
         ensure(before.removed.len() < REMOVED_MAX, || {
-            exhausted(
-                "card.removed",
-                "Too many of this member's cards wait to be removed.",
-            )
+            exhausted(reason!("card.removed"))
         })?;
         Ok(before)
     }
@@ -152,7 +143,7 @@ impl Action for CardFailed {
             ids::reference("payment_id", &self.payment_id)?;
         }
         ensure(self.failure() != CardFailure::Unspecified, || {
-            invalid("card.failure", "failure", "Say why the charge has failed.")
+            invalid("failure", reason!("card.failure"))
         })
     }
 
@@ -164,10 +155,7 @@ impl Action for CardFailed {
                 && (self.payment_id.is_empty() || it.payment_id != self.payment_id)
         });
         ensure(invoice.is_card_due() && is_awaited, || {
-            precond(
-                "card.charge",
-                "No charge of this card is awaited for this invoice.",
-            )
+            precond(reason!("card.charge"))
         })?;
         Ok(Box::new((club, invoice)))
     }

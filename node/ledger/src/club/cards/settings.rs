@@ -31,11 +31,7 @@ impl Action for CardSet {
         let club = for_treasurer(view, caller, Self::ACTION, &self.site_id)?;
         ensure(
             self.node.is_empty() || club.keepers.contains(&self.node),
-            || {
-                let message =
-                    "Only one of the club's data custodians can handle its card payments.";
-                precond("card.custodian", message)
-            },
+            || precond(reason!("card.custodian")),
         )
     }
 

@@ -24,11 +24,7 @@ impl Action for MembershipPause {
             ids::day("pause.from_on", &it.from_on)?;
             ids::day("pause.to_on", &it.to_on)?;
             ensure(it.from_on <= it.to_on, || {
-                invalid(
-                    "membership.pause",
-                    "pause.to_on",
-                    "A pause cannot end before it begins.",
-                )
+                invalid("pause.to_on", reason!("membership.pause"))
             })
         })
     }
@@ -42,9 +38,7 @@ impl Action for MembershipPause {
         )?;
         let (membership, _, today) = super::changeable(view, &self.member_id, caller.member_id()?)?;
         let (before, mut now) = (membership.pause, self.pause.clone());
-        ensure(before != now, || {
-            precond("membership.same", "That would change nothing.")
-        })?;
+        ensure(before != now, || precond(reason!("membership.same")))?;
         // The days of a pause that have passed are never billed afterwards.
         if let Some(running) = before.as_ref().filter(|it| day(&it.from_on) < today) {
             let yesterday = today.plus(-1);
@@ -53,10 +47,7 @@ impl Action for MembershipPause {
                 ..running.clone()
             });
             ensure(kept.from_on == running.from_on, || {
-                precond(
-                    "membership.pause_begun",
-                    "The pause has begun, so only its last day can change.",
-                )
+                precond(reason!("membership.pause_begun"))
             })?;
             super::require_day(day(&kept.to_on), yesterday, today)?;
             let first = day(&kept.to_on).min(day(&running.to_on)).plus(1);

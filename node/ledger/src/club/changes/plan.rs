@@ -46,18 +46,13 @@ fn require_possible(
         terms: Some(terms),
         ..before.clone()
     };
-    ensure(after != *before, || {
-        precond("membership.same", "That would change nothing.")
-    })?;
+    ensure(after != *before, || precond(reason!("membership.same")))?;
     terms::require(view.state, club, &after)?;
     // A household's record changes at once, so all earlier days must have their invoices.
     let latest = day(&before.next_on).max(today);
     let is_alone = before.payer_id().is_empty() && change.payer_id.is_empty();
     ensure(is_alone || from <= latest, || {
-        precond(
-            "membership.day",
-            format!("Choose a day from {today} to {latest}."),
-        )
+        precond(reason!("membership.day", earliest = today, latest))
     })
 }
 
@@ -104,8 +99,7 @@ impl Action for MembershipChange {
             super::changeable(view, &self.member_id, caller.member_id()?)?;
         let planned = membership.next_change.as_ref().map(|it| day(&it.from_on));
         let Some(change) = &self.change else {
-            let from =
-                planned.ok_or_else(|| precond("membership.same", "That would change nothing."))?;
+            let from = planned.ok_or_else(|| precond(reason!("membership.same")))?;
             if !is_own_choice(&membership, &membership.terms_on(from).as_change(), from) {
                 as_staff?;
             }

@@ -43,13 +43,7 @@ impl Action for PlanPriceSet {
             ids::day("price.from_on", &price.from_on)?;
             ensure(
                 price.amount.max(price.family_amount) <= dues::AMOUNT_MAX,
-                || {
-                    invalid(
-                        "dues.amount",
-                        "price.amount",
-                        "That is more than dues can be.",
-                    )
-                },
+                || invalid("price.amount", reason!("dues.amount/too_large")),
             )
         })
     }
@@ -59,26 +53,21 @@ impl Action for PlanPriceSet {
         let club = club_records::require(view.state, &self.site_id)?;
         let plan = club
             .plan(&self.plan_id)
-            .ok_or_else(|| not_found("club.plan", "The club has no such plan."))?;
+            .ok_or_else(|| not_found(reason!("club.plan/unknown")))?;
         let today = club.clocks().day(view.time_ms);
         let billed_until = today.plus(club.notice_days);
         ensure(
             plan.next_price
                 .iter()
                 .all(|it| dues::day(&it.from_on) > billed_until),
-            || {
-                precond(
-                    "club.price_billed",
-                    "Invoices at the announced price have gone out. Change it again once it has begun.",
-                )
-            },
+            || precond(reason!("club.price_billed")),
         )?;
         let is_new = self
             .price
             .iter()
             .all(|it| (it.amount, it.family_amount) != (plan.amount, plan.family_amount));
         ensure(is_new && plan.next_price != self.price, || {
-            precond("membership.same", "That would change nothing.")
+            precond(reason!("membership.same"))
         })?;
         if let Some(price) = &self.price {
             super::require_day(

@@ -21,7 +21,7 @@ pub(crate) fn hold(
     let club = club_records::require(scope, site_id)?;
     ensure(
         !members::suspension::has_left(scope, &members::require(scope, id)?, site_id),
-        || precond("member.status", "They have left the federation."),
+        || precond(reason!("member.status/left")),
     )?;
     let mut membership = clubs::at(scope, id, site_id)?;
     let mut at_site = None;

@@ -71,15 +71,14 @@ impl Action for InvoicingSet {
 
     fn check(&self) -> Result<(), Refusal> {
         let it = self.invoicing.clone().unwrap_or_default();
-        let require =
-            |holds, field, message| ensure(holds, || invalid("club.invoicing", field, message));
+        let require = |holds, field, reason| ensure(holds, || invalid(field, reason));
         ids::id("site_id", &self.site_id)?;
         ids::text("invoicing.name", &it.name)?;
         ids::text("invoicing.account_holder", &it.account_holder)?;
         require(
             self.logo().len() <= LOGO_BYTES_MAX,
             "logo",
-            "A logo has up to 40 KiB.",
+            reason!("club.invoicing/logo"),
         )?;
         ids::text("invoicing.tax_number", &it.tax_number)?;
         ids::prose("invoicing.address", &it.address, PROSE_BYTES_MAX)?;
@@ -88,24 +87,24 @@ impl Action for InvoicingSet {
         require(
             it.number_prefix.len() <= 12 && it.number_prefix.bytes().all(is_plain),
             "invoicing.number_prefix",
-            "A prefix has up to 12 letters, digits and dashes.",
+            reason!("club.invoicing/prefix"),
         )?;
         require(
             it.creditor_id.is_empty() || is_creditor_id(&it.creditor_id),
             "invoicing.creditor_id",
-            "This creditor ID is mistyped. It looks like DE98ZZZ09999999999.",
+            reason!("club.invoicing/creditor_id"),
         )?;
         require(
             (1..=60).contains(&it.debit_notice_days),
             "invoicing.debit_notice_days",
-            "Give 1 to 60 days of notice.",
+            reason!("club.invoicing/notice"),
         )?;
         require(
             it.taxes.len() <= TAXES_MAX
                 && (it.taxes.iter())
                     .all(|tax| (tax.basis_points, tax.tenths) <= (10_000, 0) && tax.tenths < 10),
             "invoicing.taxes",
-            "A tax rate is between 0 and 100 percent.",
+            reason!("club.invoicing/tax"),
         )?;
         it.taxes
             .iter()
@@ -120,7 +119,7 @@ impl Action for InvoicingSet {
                 .scan(&text(LOGOS, &format!("{}/", self.site_id)), None, LOGOS_MAX)
         };
         ensure(self.logo().is_empty() || kept().len() < LOGOS_MAX, || {
-            exhausted("club.logos", "A club can change its logo 50 times.")
+            exhausted(reason!("club.logos"))
         })
     }
 

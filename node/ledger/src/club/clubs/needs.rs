@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 
+use dctrl_proto::refusal::recorded_words;
 use dctrl_proto::v1::{
     ClubNeed, DataKeeper, DuesState, MemberId, Membership, Sats, SiteId, Standing, WrappedKey,
 };
@@ -124,7 +125,8 @@ impl Needs {
             }
         }
         if !one.paused.is_empty() {
-            add(3, format!("The next invoice of {id} waits. {}", one.paused));
+            let why = recorded_words(&one.paused);
+            add(3, format!("The next invoice of {id} waits. {why}"));
         }
     }
 

@@ -72,12 +72,7 @@ pub fn require_details(
     ensure(
         caller.principal.strip_prefix("member/") == Some(member_id)
             || caller.sites.iter().any(reads),
-        || {
-            denied(
-                "person.reader",
-                "Personal data is for the member, and for who may read at their club.",
-            )
-        },
+        || denied(reason!("person.reader")),
     )
 }
 
@@ -98,7 +93,7 @@ pub fn club(
         with_logo,
     } = request;
     ensure(transfers.len() <= page::PAGE_ROWS_MAX, || {
-        invalid("club.transfers", "transfers", "Ask about 1000 at most.")
+        invalid("transfers", reason!("club.transfers"))
     })?;
     audience::require_known(reader)?;
     let club = club_records::require(state, site_id)?;

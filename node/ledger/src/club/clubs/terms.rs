@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use dctrl_proto::refusal::Reason;
 use dctrl_proto::v1::{Club, DuesPlan, MemberId, Membership, MembershipTerms, Refusal};
 
 use crate::StateRead;
@@ -22,36 +23,30 @@ pub(crate) fn check(terms: &MembershipTerms) -> Result<(), Refusal> {
         .groups
         .iter()
         .try_for_each(|id| ids::id("terms.groups", id))?;
-    let rule = |holds, field: &str, message: &str| {
-        ensure(holds, || invalid("membership.terms", field, message))
-    };
+    let rule = |holds, field: &str, reason: Reason| ensure(holds, || invalid(field, reason));
     ids::day_or_none("terms.renews_on", &terms.renews_on)?;
     check_amount(terms.chosen_amount)?;
     let groups = BTreeSet::from_iter(&terms.groups).len();
     rule(
         groups == terms.groups.len() && groups <= GROUPS_MAX,
         "terms.groups",
-        "Up to eight groups, each named once.",
+        reason!("membership.terms/groups"),
     )?;
     rule(
         terms.reduction_percent <= 100,
         "terms.reduction_percent",
-        "A reduction is 0 to 100 percent.",
+        reason!("membership.terms/reduction"),
     )?;
     rule(
         terms.plan_id.is_empty() != terms.payer_id.is_empty(),
         "terms.plan_id",
-        "Name a plan, or else the member who pays.",
+        reason!("membership.terms/plan"),
     )
 }
 
 pub(super) fn check_amount(chosen_amount: u64) -> Result<(), Refusal> {
     ensure(chosen_amount <= dues::AMOUNT_MAX, || {
-        invalid(
-            "dues.amount",
-            "chosen_amount",
-            "That is more than dues can be.",
-        )
+        invalid("chosen_amount", reason!("dues.amount/too_large"))
     })
 }
 
@@ -60,12 +55,7 @@ pub(crate) fn require_minimum(club: &Club, terms: &MembershipTerms) -> Result<()
     let allows = |plan: &DuesPlan| plan.is_minimum && terms.chosen_amount >= plan.amount;
     ensure(
         terms.chosen_amount == 0 || club.plan(&terms.plan_id).is_some_and(allows),
-        || {
-            precond(
-                "membership.amount",
-                "An amount can be chosen only if the plan allows it, and not below its minimum.",
-            )
-        },
+        || precond(reason!("membership.amount")),
     )
 }
 
@@ -77,26 +67,23 @@ pub(crate) fn require(
 ) -> Result<(), Refusal> {
     let terms = membership.terms.clone().unwrap_or_default();
     ensure(!terms.by_biller || !club.biller.is_empty(), || {
-        precond("club.biller", "The club has no outside biller.")
+        precond(reason!("club.biller/none"))
     })?;
     ensure(
         membership
             .next_change
             .iter()
             .all(|it| club.plan(&it.plan_id).is_some()),
-        || not_found("club.plan", "They are about to change to that plan."),
+        || not_found(reason!("club.plan/upcoming")),
     )?;
     if terms.payer_id.is_empty() {
         return ensure(club.plan(&terms.plan_id).is_some(), || {
             let all: Vec<&str> = club.offered_plans().map(|plan| plan.id.as_str()).collect();
-            not_found(
-                "club.plan",
-                format!(
-                    "There is no plan {}; there are: {}.",
-                    terms.plan_id,
-                    all.join(", ")
-                ),
-            )
+            not_found(reason!(
+                "club.plan/choices",
+                plan_id = terms.plan_id,
+                known = all.join(", ")
+            ))
         });
     }
     let payer = club_records::membership(state, &terms.payer_id).unwrap_or_default();
@@ -104,21 +91,11 @@ pub(crate) fn require(
         payer.site_id == club.site_id && payer.standing().runs() && payer.payer_id().is_empty();
     ensure(
         can_pay && payer.member_id != membership.member_id && membership.family.is_empty(),
-        || {
-            precond(
-                "membership.payer",
-                "Who pays for others is another member of the club, with a plan of their own.",
-            )
-        },
+        || precond(reason!("membership.payer/unfit")),
     )?;
     ensure(
         payer.family.len() < FAMILY_MAX || payer.family.contains(&membership.member_id),
-        || {
-            exhausted(
-                "membership.family",
-                format!("One member pays for {FAMILY_MAX} others at most."),
-            )
-        },
+        || exhausted(reason!("membership.family", max = FAMILY_MAX)),
     )
 }
 

@@ -64,15 +64,7 @@ pub(crate) fn require_open(view: &View<'_>, rules: &PayoutRules) -> Result<(), R
                 .iter()
                 .any(is_signed)
                 && contracts::reach::signed_above(view, &site).is_empty(),
-            || {
-                precond(
-                    "contract.signed",
-                    format!(
-                        "The shares of {} stand in a signed contract: propose a new version of that.",
-                        quoted(&site)
-                    ),
-                )
-            },
+            || precond(reason!("contract.signed/shares", site_id = quoted(&site))),
         )?;
     }
     Ok(())

@@ -39,13 +39,13 @@ pub(super) fn require(state: &dyn StateRead, terms: &ContractTerms) -> Result<()
     rule(
         !club.site_id.is_empty(),
         "site_id",
-        "There is no club at this site.",
+        reason!("contract.terms/club"),
     )?;
     let plans: Vec<&str> = club.plans.iter().map(|plan| plan.id.as_str()).collect();
     rule(
         club.plan(&terms.plan_id).is_some(),
         "plan_id",
-        &format!("The club's plans are: {}.", plans.join(", ")),
+        reason!("contract.terms/plan", plans = plans.join(", ")),
     )?;
     let currency = if club.currency.is_empty() {
         "sats"
@@ -56,12 +56,12 @@ pub(super) fn require(state: &dyn StateRead, terms: &ContractTerms) -> Result<()
         .price
         .iter()
         .any(|price| amount(&club, price).is_some());
-    rule(fits, "price", &format!("The club bills in {currency}."))?;
+    rule(fits, "price", reason!("contract.terms/currency", currency))?;
     if let (Some(last), Some(paid)) = (Day::parse(&terms.ends_on), paid_until(state, terms)) {
         rule(
             paid <= last,
             "ends_on",
-            &format!("Dues are paid until {paid}."),
+            reason!("contract.terms/paid", paid),
         )?;
     }
     let last = Day::parse(&terms.ends_on)
@@ -70,7 +70,7 @@ pub(super) fn require(state: &dyn StateRead, terms: &ContractTerms) -> Result<()
     rule(
         last == terms.ends_on,
         "ends_on",
-        &format!("It ends with a period of its plan, such as on {last}."),
+        reason!("contract.terms/period", last),
     )
 }
 
@@ -101,7 +101,7 @@ pub(super) fn hold(scope: &mut Scope<'_>, contract: &mut Contract) {
     // The first invoice asks for the price.
     contracts::save(scope, contract.clone());
     if let Err(refusal) = clubs::contracted::hold(scope, &terms, Day::parse(&contract.last_on)) {
-        contract.trouble = refusal.message;
+        contract.trouble = refusal.recorded(scope.protocol_version());
     }
 }
 
@@ -133,25 +133,13 @@ pub(crate) fn require_none(
     site_id: &SiteId,
 ) -> Result<(), Refusal> {
     match at(state, member_id, site_id).find(|one| one.state() == ContractState::Active) {
-        Some(one) => Err(precond(
-            "contract.notice",
-            format!(
-                "This membership is by contract {}: give notice of that.",
-                one.id
-            ),
-        )),
+        Some(one) => Err(precond(reason!("contract.notice", id = one.id))),
         None => Ok(()),
     }
 }
 
 fn holds(contract: &Contract) -> Refusal {
-    precond(
-        "contract.holds",
-        format!(
-            "Contract {} says otherwise: propose a new version of it.",
-            contract.id
-        ),
-    )
+    precond(reason!("contract.holds", contract_id = contract.id))
 }
 
 /// Refuses another plan or payer than a member's contract names.

@@ -52,21 +52,13 @@ pub(super) fn require_say(
         .is_none_or(|one| one.proposed_by == id)
         || contract.member_ids.iter().any(|one| one == id)
         || is_site(state, caller, contract);
-    ensure(has_say, || {
-        denied(
-            "contract.party",
-            "One operator does not speak for the federation: leave it unsigned.",
-        )
-    })
+    ensure(has_say, || denied(reason!("contract.party/federation")))
 }
 
 /// A contract binds more than a key's daily sum.
 pub(super) fn require_key(caller: &Caller) -> Result<(), Refusal> {
     ensure(caller.has_admin_key(), || {
-        denied(
-            "key.limited",
-            "Contracts take a key without limits, or one for the desk: sign with another one.",
-        )
+        denied(reason!("key.limited/contract"))
     })
 }
 
@@ -74,7 +66,7 @@ pub(super) fn require_key(caller: &Caller) -> Result<(), Refusal> {
 pub(super) fn own(state: &dyn StateRead, caller: &Caller, id: &str) -> Result<Contract, Refusal> {
     require_key(caller)?;
     let found = contracts::find(state, id).filter(|one| is_party(state, caller, one));
-    found.ok_or_else(|| not_found("contract", format!("You are a party to no contract {id}.")))
+    found.ok_or_else(|| not_found(reason!("contract/not_a_party", id)))
 }
 
 /// Who has not signed a version, by the roles that its signers have now. Whom an earlier one

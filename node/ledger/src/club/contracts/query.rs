@@ -29,7 +29,7 @@ pub fn contract(
 ) -> Result<ContractReply, Refusal> {
     audience::require_known(reader)?;
     let found = contracts::find(state, &asked.id).filter(|one| shows(state, reader, one));
-    let contract = found.ok_or_else(|| not_found("contract", "There is no such contract."))?;
+    let contract = found.ok_or_else(|| not_found(reason!("contract/unknown")))?;
     let newest = Some(asked.version)
         .filter(|number| *number > 0)
         .unwrap_or(u32::MAX)

@@ -38,9 +38,7 @@ pub(super) fn require_parties_above(view: &View<'_>, terms: &ContractTerms) -> R
     let missing = above.iter().flat_map(parties).find(|id| !is_named(id));
     ensure(missing.is_none(), || {
         let id = missing.unwrap_or_default();
-        let message =
-            format!("{id} has a share of a site above this one, and needs one here, too.");
-        invalid("contract.above", "terms.shares", message)
+        invalid("terms.shares", reason!("contract.above", id))
     })
 }
 

@@ -60,7 +60,7 @@ fn charge(scope: &Scope<'_>, contract: &mut Contract, today: Day) -> bool {
     let sats = match costs::in_sats(&scope.view(), &price.price()) {
         Ok(sats) => sats,
         Err(refusal) => {
-            contract.trouble = refusal.message;
+            contract.trouble = refusal.recorded(scope.protocol_version());
             return false;
         }
     };

@@ -2,6 +2,7 @@
 
 use dctrl_proto::calendar::Day;
 use dctrl_proto::contract::WHOLE;
+use dctrl_proto::refusal::Reason;
 use dctrl_proto::v1::{Contract, ContractKind, ContractTerms, MemberId, MemberStatus, Refusal};
 use dctrl_wallet::parse_address;
 
@@ -16,10 +17,8 @@ use crate::money::payouts::shares::SHARES_MAX;
 
 const TEXT_BYTES_MAX: usize = 24 << 10;
 
-pub(super) fn rule(holds: bool, field: &str, message: &str) -> Result<(), Refusal> {
-    ensure(holds, || {
-        invalid("contract.terms", format!("terms.{field}"), message)
-    })
+pub(super) fn rule(holds: bool, field: &str, reason: Reason) -> Result<(), Refusal> {
+    ensure(holds, || invalid(format!("terms.{field}"), reason))
 }
 
 /// Whether they are right in themselves.
@@ -32,18 +31,18 @@ pub(super) fn check(terms: &ContractTerms) -> Result<(), Refusal> {
     rule(
         terms.term_months <= 120,
         "term_months",
-        "The least term is 120 months at most.",
+        reason!("contract.terms/least_term"),
     )?;
     rule(
         terms.notice_days <= 366,
         "notice_days",
-        "Notice takes 366 days at most.",
+        reason!("contract.terms/notice"),
     )?;
     let kind = terms.kind();
     rule(
         kind != ContractKind::Unspecified,
         "kind",
-        "It is a membership, hosting or a revenue share.",
+        reason!("contract.terms/kind"),
     )?;
     let [joins, hosts, shares] = [
         ContractKind::Membership,
@@ -67,7 +66,7 @@ pub(super) fn check(terms: &ContractTerms) -> Result<(), Refusal> {
         rule(
             belongs || !is_given,
             field,
-            &format!("A contract for {} has no such term.", kind.words()),
+            reason!("contract.terms/not_for_kind", kind = kind.words()),
         )?;
     }
     if shares {
@@ -80,7 +79,7 @@ pub(super) fn check(terms: &ContractTerms) -> Result<(), Refusal> {
     rule(
         costs::units(price) <= costs::MONTH_MAX,
         "price",
-        "That is too much for a month.",
+        reason!("contract.terms/amount"),
     )
 }
 
@@ -88,7 +87,7 @@ fn check_shares(terms: &ContractTerms) -> Result<(), Refusal> {
     rule(
         terms.shares.len() <= SHARES_MAX,
         "shares",
-        &format!("At most {SHARES_MAX} members share."),
+        reason!("contract.terms/shares", max = SHARES_MAX),
     )?;
     for (at, share) in terms.shares.iter().enumerate() {
         ids::id(&format!("terms.shares[{at}].member_id"), &share.member_id)?;
@@ -98,12 +97,12 @@ fn check_shares(terms: &ContractTerms) -> Result<(), Refusal> {
         rule(
             !twice,
             &format!("shares[{at}].member_id"),
-            "Each member is named once.",
+            reason!("contract.terms/duplicate"),
         )?;
         rule(
             share.per_mille > 0,
             &format!("shares[{at}].per_mille"),
-            "A share is more than nothing.",
+            reason!("contract.terms/zero_share"),
         )?;
     }
     let parts = terms.shares.iter().map(|one| one.per_mille);
@@ -113,10 +112,7 @@ fn check_shares(terms: &ContractTerms) -> Result<(), Refusal> {
         .sum();
     ensure(sum == u64::from(WHOLE), || {
         let (whole, tenth) = (sum / 10, sum % 10);
-        let message = format!(
-            "With the parts of the budget and the federation the shares make {whole}.{tenth} %, not 100 %."
-        );
-        invalid("contract.shares", "terms.shares", message)
+        invalid("terms.shares", reason!("contract.shares", whole, tenth))
     })
 }
 
@@ -131,14 +127,14 @@ pub(super) fn require(
     rule(
         reserved::holder(view, &terms.site_id).is_none(),
         "site_id",
-        "This site has been removed.",
+        reason!("contract.terms/removed_site"),
     )?;
     let is_member = |id: &MemberId| {
         members::find(state, id).is_some_and(|one| one.status() != MemberStatus::Left)
     };
     let party = |id: &MemberId, field: String| {
         ensure(is_member(id), || {
-            invalid("contract.party", field, format!("There is no member {id}."))
+            invalid(field, reason!("contract.party/unknown", id))
         })
     };
     for (at, share) in terms.shares.iter().enumerate() {
@@ -151,7 +147,7 @@ pub(super) fn require(
         rule(
             payable,
             &format!("shares[{at}].address"),
-            "This is no address of the federation's network.",
+            reason!("contract.terms/address"),
         )?;
     }
     if let Some(price) = &terms.price {
@@ -164,13 +160,13 @@ pub(super) fn require(
     rule(
         terms.machine_id.is_empty() || stands_there(),
         "machine_id",
-        "No such machine stands at the site.",
+        reason!("contract.terms/machine"),
     )?;
     let has_site = || crate::identity::sites::find(state, &terms.site_id).is_some();
     rule(
         terms.budget_per_mille == 0 || has_site(),
         "budget_per_mille",
-        "Only a site has a budget.",
+        reason!("contract.terms/budget"),
     )?;
     if terms.kind() == ContractKind::Membership {
         membership::require(state, terms)?;
@@ -182,16 +178,13 @@ pub(super) fn require(
     rule(
         terms.ends_on.is_empty() || from <= terms.ends_on,
         "ends_on",
-        &format!("It would end before it begins on {from}."),
+        reason!("contract.terms/end", from),
     )?;
     let follows = contract.reaches(&crate::club::dues::day(&from).plus(-1).to_string());
     rule(
         follows,
         "starts_on",
-        &format!(
-            "The contract ends with {}: a new version follows without a gap.",
-            contract.last_on
-        ),
+        reason!("contract.terms/gap", last_on = contract.last_on),
     )?;
     require_alone(view, contract, terms, &from)
 }
@@ -213,15 +206,11 @@ fn require_alone(
         return Ok(());
     };
     // That of another site is not this one's to know.
-    let which = if rival.site_id == terms.site_id {
-        format!("Contract {}", rival.id)
-    } else {
-        "Another contract".to_owned()
+    let reason = match rival.site_id == terms.site_id {
+        true => reason!("contract.overlap/same_site", id = rival.id),
+        false => reason!("contract.overlap/other_site"),
     };
-    let message = format!(
-        "{which} holds for the same then: propose a new version of it, or begin after its end."
-    );
-    Err(invalid("contract.overlap", "terms.starts_on", message))
+    Err(invalid("terms.starts_on", reason))
 }
 
 /// The first day of terms that are agreed today.

@@ -93,13 +93,10 @@ pub(super) fn blocks_erasure(
         .into_iter()
         .find(is_needed)
     {
-        Some(contract) => Err(precond(
+        Some(contract) => Err(precond(reason!(
             "person.contract",
-            format!(
-                "Contract {} has to end first, with everything paid.",
-                contract.id
-            ),
-        )),
+            contract_id = contract.id
+        ))),
         None => Ok(()),
     }
 }

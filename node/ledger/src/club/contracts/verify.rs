@@ -23,18 +23,10 @@ pub fn verify_contract(
 ) -> Result<(), Refusal> {
     ensure(
         version.digest == digest(cluster, contract_id, version.number, &version.document),
-        || {
-            unauth(
-                "contract.digest",
-                "The document is not that of this digest, contract and federation.",
-            )
-        },
+        || unauth(reason!("contract.digest/document")),
     )?;
     ensure(signed_terms(version) == version.terms, || {
-        unauth(
-            "contract.document",
-            "The terms are not those of the document.",
-        )
+        unauth(reason!("contract.document"))
     })?;
     let meant = ContractSign {
         contract_id: contract_id.to_owned(),
@@ -43,13 +35,7 @@ pub fn verify_contract(
     };
     version.signatures.iter().try_for_each(|one| {
         ensure(holds(cluster, &meant, one) == Some(true), || {
-            unauth(
-                "contract.signature",
-                format!(
-                    "The signature of {} is not one of this version.",
-                    one.member_id
-                ),
-            )
+            unauth(reason!("contract.signature", member_id = one.member_id))
         })
     })
 }

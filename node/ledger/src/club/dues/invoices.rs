@@ -90,7 +90,7 @@ fn count_before(state: &dyn StateRead, member_id: &MemberId, count: u32) -> u32 
 
 pub(crate) fn find(state: &dyn StateRead, id: &str) -> Result<DuesInvoice, Refusal> {
     tables::read(state, &text(keys::INVOICES, id))
-        .ok_or_else(|| not_found("dues.invoice", format!("There is no invoice {id}.")))
+        .ok_or_else(|| not_found(reason!("dues.invoice/unknown", id)))
 }
 
 /// An invoice and up to `most` of the same member's next ones, each decoded as `M`. Empty if there is none
@@ -112,9 +112,7 @@ pub(crate) fn with_later<M: Message + Default>(
 
 pub(crate) fn require_open(state: &dyn StateRead, id: &str) -> Result<DuesInvoice, Refusal> {
     let invoice = find(state, id)?;
-    ensure(invoice.is_open(), || {
-        precond("dues.settled", "Nothing of this invoice is open.")
-    })?;
+    ensure(invoice.is_open(), || precond(reason!("dues.settled")))?;
     Ok(invoice)
 }
 

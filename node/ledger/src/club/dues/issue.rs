@@ -29,19 +29,20 @@ pub(super) fn rate(view: &View<'_>, currency: &str) -> Result<Option<u64>, Strin
         .transpose()
 }
 
-fn price_sats(view: &View<'_>, invoice: &DuesInvoice) -> Result<Sats, String> {
-    wallet::require_address(view).map_err(|refusal| refusal.message)?;
+fn price_sats(view: &View<'_>, invoice: &DuesInvoice) -> Result<Sats, Refusal> {
+    wallet::require_address(view)?;
     let price = FiatPrice {
         currency: invoice.currency.clone(),
         minor_units: invoice.amount,
         decimals: Some(invoice.decimals),
     };
-    let sats = match rate(view, &invoice.currency)? {
+    let stale = |_| precond(reason!("price.stale/old", currency = invoice.currency));
+    let sats = match rate(view, &invoice.currency).map_err(stale)? {
         Some(rate) => rates::in_sats(&price, rate, view.policy().price_spread_bps),
         None => Some(Sats(invoice.amount)),
     };
     sats.filter(|sats| *sats <= SATS_MAX)
-        .ok_or_else(|| "An invoice is for one bitcoin at most.".to_owned())
+        .ok_or_else(|| precond(reason!("membership.import/amount")))
 }
 
 /// Books what an invoice asks for. One that takes bitcoin gets a fresh address, unless it has one.
@@ -96,7 +97,7 @@ pub(crate) fn imported(
     invoice.sats = match price_sats(view, &invoice) {
         _ if invoice.is_fee() && !club.currency.is_empty() => Sats::ZERO,
         Err(_) if !club.currency.is_empty() => Sats::ZERO,
-        sats => sats.map_err(|why| precond("membership.import", why))?,
+        sats => sats.map_err(|why| precond(why.into()).with_rule("membership.import"))?,
     };
     Ok(invoice)
 }
@@ -215,7 +216,7 @@ pub(super) fn next(scope: &mut Scope<'_>, file: &mut File) -> bool {
             Ok(sats) => sats,
             Err(_) if !invoice.currency.is_empty() && wallet::is_optional(scope) => Sats::ZERO,
             Err(why) => {
-                file.membership.paused = why;
+                file.membership.paused = why.recorded(scope.protocol_version());
                 file.retry(scope);
                 return false;
             }

@@ -22,7 +22,7 @@ pub(crate) fn pays_from_account(
 }
 
 pub(super) fn cannot_pay() -> Refusal {
-    denied("fob.tab", "This fob cannot pay now.")
+    denied(reason!("fob.tab"))
 }
 
 /// The member whose account a fob's purchase is charged to.
@@ -34,7 +34,7 @@ pub(crate) fn charged(
 ) -> Result<MemberId, Refusal> {
     let bytes = sale_bytes(&tables::meta(state).cluster, &machine.id, &charge.sale_id);
     ensure(holds(&charge.fob_id, &bytes, &charge.proof), || {
-        denied("fob.proof", "The proof is not for this purchase.")
+        denied(reason!("fob.proof"))
     })?;
     let fob = find(state, &charge.fob_id)?;
     require_valid(&fob)?;

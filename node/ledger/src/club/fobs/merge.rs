@@ -23,10 +23,7 @@ pub(crate) fn require_room(
 ) -> Result<(), Refusal> {
     let count = given(view.state, site_id, id).len() + given(view.state, site_id, into_id).len();
     ensure(count <= PER_MEMBER_AND_OPERATOR_MAX, || {
-        exhausted(
-            "fob.count",
-            "Together they have more fobs than one member can have.",
-        )
+        exhausted(reason!("fob.count/merged"))
     })
 }
 

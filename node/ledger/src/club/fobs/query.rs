@@ -31,7 +31,7 @@ pub fn fobs(
         after,
     } = request;
     ensure(member_id.is_empty() != site_id.is_empty(), || {
-        invalid("fob.whose", "member_id", "Name either a member or a site.")
+        invalid("member_id", reason!("fob.whose"))
     })?;
     let is_own = reader.member_id() == Some(member_id);
     let shows = |machine_id: &MachineId| is_own || reads_at(state, reader, machine_id);
@@ -65,8 +65,7 @@ pub fn fobs(
     } else {
         ids::id("site_id", site_id)?;
         require_site_reader(state, reader, site_id)?;
-        let after = hex::decode(after)
-            .map_err(|_| invalid("page.after", "after", "The cursor is not from this list."))?;
+        let after = hex::decode(after).map_err(|_| invalid("after", reason!("page.after")))?;
         let rows = state.scan(
             &keys::of_site(site_id, &[]),
             Some(&keys::of_site(site_id, &after)),

@@ -29,26 +29,18 @@ fn plan(
     decided::require_running(view, FederationPart::Sales)?;
     vending::fridge::require_fridge(machine)?;
     ensure(machine.enabled, || {
-        precond(
-            "machine.enabled",
-            format!("Machine {} is switched off.", machine.id),
-        )
+        precond(reason!("machine.enabled", machine_id = machine.id))
     })?;
     ensure(
         fridge::find(view.state, &machine.id, sale_id).is_none(),
-        || exists("sale.booked", "This purchase is paid already."),
+        || exists(reason!("sale.booked")),
     )?;
     let terms = accounts::require_terms(view.state, &machine.site)?;
     let lines = vending::fridge::agreed(view, machine, member_id, &terms.currency, seen)?;
     let entry = fridge::entry(view, &terms, machine, member_id, lines);
     ensure(
         entry.postings.iter().any(|it| it.amount != 0) || entry.lines.iter().any(|it| !it.returned),
-        || {
-            precond(
-                "sale.deposit",
-                "You have paid no deposit that could go back.",
-            )
-        },
+        || precond(reason!("sale.deposit")),
     )?;
     spending::require(view, &terms, &machine.site, member_id, -entry.change())?;
     Ok(entry)
@@ -126,24 +118,17 @@ impl Action for SaleUndo {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Sale, Refusal> {
-        let unknown = || not_found("sale", "There is no such purchase.");
+        let unknown = || not_found(reason!("sale"));
         let sale = fridge::find(view.state, &self.machine_id, &self.sale_id).ok_or_else(unknown)?;
         let entry = journal::entry(view.state, &sale.site_id, sale.entry_number);
         if rights::require_admin_key(view.state, caller, &sale.site_id, Permission::Cash).is_err() {
             ensure(caller.member_id()? == entry.member_id, unknown)?;
             ensure(
                 entry.sold_offline_ms == 0 && view.time_ms <= entry.time_ms + UNDO_MS,
-                || {
-                    denied(
-                        "sale.late",
-                        "It is too late to undo this purchase yourself. Ask the treasurer.",
-                    )
-                },
+                || denied(reason!("sale.late")),
             )?;
         }
-        ensure(!sale.undone, || {
-            exists("sale.undone", "This purchase is undone already.")
-        })?;
+        ensure(!sale.undone, || exists(reason!("sale.undone")))?;
         Ok(sale)
     }
 

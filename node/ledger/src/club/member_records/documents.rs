@@ -53,12 +53,7 @@ pub(crate) fn accept(
         ensure(
             club.agreements()
                 .any(|it| (&it.id, &it.version) == (id, version)),
-            || {
-                precond(
-                    "club.document_changed",
-                    "A document has changed in the meantime. Please read it and accept it again.",
-                )
-            },
+            || precond(reason!("club.document_changed")),
         )?;
         if member
             .acceptance(id)
@@ -92,19 +87,12 @@ impl Action for DocumentSet {
         let club = club_records::require(view.state, &self.site_id)?;
         let exists = club.documents.iter().any(|it| it.id == self.id);
         if self.text.is_empty() {
-            ensure(exists, || {
-                not_found("club.document", "There is no such document.")
-            })?;
+            ensure(exists, || not_found(reason!("club.document")))?;
         } else {
             let has_room = exists || club.documents.len() < DOCUMENTS_MAX;
             ensure(
                 has_room && count(view.state, &self.site_id) < VERSIONS_MAX,
-                || {
-                    exhausted(
-                        "club.documents",
-                        "A club can have 12 documents, with 300 versions in all.",
-                    )
-                },
+                || exhausted(reason!("club.documents")),
             )?;
         }
         Ok(club)
@@ -166,7 +154,7 @@ impl Action for DocumentsAccept {
         }
         let mut membership = club_records::membership(view.state, &self.member_id)?;
         ensure(!membership.standing().has_ended(), || {
-            precond("membership.ended", "It has ended already.")
+            precond(reason!("membership.ended"))
         })?;
         let club = club_records::require(view.state, &membership.site_id)?;
         accept(&club, &mut membership, &self.documents, &how)?;

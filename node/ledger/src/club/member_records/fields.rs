@@ -29,23 +29,11 @@ fn check(field: &MemberField) -> Result<(), Refusal> {
     let is_known = (0..=3).contains(&field.kind) && (0..=2).contains(&field.access);
     ensure(
         is_known && (field.kind() == MemberFieldKind::Choice) != field.choices.is_empty(),
-        || {
-            invalid(
-                "club.field_choices",
-                "fields.choices",
-                "A choice needs a list of answers, and other kinds of field have none.",
-            )
-        },
+        || invalid("fields.choices", reason!("club.field_choices")),
     )?;
     ensure(
         !field.in_application || field.access() == MemberFieldAccess::Change,
-        || {
-            invalid(
-                "club.field_access",
-                "fields.in_application",
-                "Applicants can only fill in fields that members may change.",
-            )
-        },
+        || invalid("fields.in_application", reason!("club.field_access")),
     )
 }
 
@@ -56,23 +44,13 @@ impl Action for MemberFieldsSet {
         ids::id("site_id", &self.site_id)?;
         ensure(
             self.fields.len() <= FIELDS_MAX && self.encoded_len() <= BYTES_MAX,
-            || {
-                invalid(
-                    "club.fields",
-                    "fields",
-                    "A club can have 20 fields, with 4000 bytes of names and answers in all.",
-                )
-            },
+            || invalid("fields", reason!("club.fields")),
         )?;
         let (mut ids, mut labels) = (BTreeSet::new(), BTreeSet::new());
         self.fields.iter().try_for_each(|it| {
             let is_new = ids.insert(&it.id) && labels.insert(it.label.to_ascii_lowercase());
             ensure(is_new && !it.label.contains(['{', '}']), || {
-                invalid(
-                    "club.field_name",
-                    "fields.label",
-                    "Each field needs a name of its own, without braces.",
-                )
+                invalid("fields.label", reason!("club.field_name"))
             })?;
             check(it)
         })

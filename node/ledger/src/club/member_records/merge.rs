@@ -53,20 +53,10 @@ fn require_movable(
     let is_plain = rights::is_ordinary(state, id)
         && duplicate.family.is_empty()
         && duplicate.merged_member_ids.is_empty();
-    ensure(is_plain, || {
-        precond(
-            "merge.duplicate",
-            "The duplicate has an admin role, pays for a household or has duplicates of its own. Keep this entry instead.",
-        )
-    })?;
+    ensure(is_plain, || precond(reason!("merge.duplicate")))?;
     let has_no_bitcoin = members::tab(state, id).balance_sats == SignedSats::ZERO
         && duplicate.coming_sats + money::credit_sats(state, id) == Sats::ZERO;
-    ensure(has_no_bitcoin, || {
-        precond(
-            "merge.bitcoin",
-            "The duplicate has a bitcoin balance, which only the member can move. Keep this entry instead.",
-        )
-    })?;
+    ensure(has_no_bitcoin, || precond(reason!("merge.bitcoin")))?;
     let club = club_records::require(state, &kept.site_id)?;
     let first = rebilling::billed_from(state, &club, kept);
     let has_paid = duplicate.credit_amount + duplicate.rebate_amount > 0
@@ -74,22 +64,14 @@ fn require_movable(
             .iter()
             .any(is_paid);
     ensure(kept.payer_id().is_empty() || !has_paid, || {
-        precond(
-            "merge.household",
-            "The duplicate has paid dues, but another member pays for the entry that stays. Move the payment to that member first.",
-        )
+        precond(reason!("merge.household"))
     })?;
     let is_double = |from_on: &String| day(from_on) >= first;
     ensure(
         invoices::open(state, duplicate)
             .iter()
             .all(|it| it.is_fee() || (is_double(&it.from_on) && it.debit_number == 0)),
-        || {
-            precond(
-                "merge.open",
-                "The duplicate has an earlier open invoice, or a direct debit on its way. Settle that first.",
-            )
-        },
+        || precond(reason!("merge.open")),
     )
 }
 
@@ -217,12 +199,7 @@ impl Action for MembershipMerge {
             && self.member_id != self.into_member_id
             && !duplicate.is_merged()
             && !duplicate.released;
-        ensure(fits, || {
-            precond(
-                "merge.entries",
-                "Name two entries of this club. The one that stays must be a present member, and can take in eight others.",
-            )
-        })?;
+        ensure(fits, || precond(reason!("merge.entries")))?;
         changes::require_turn(view, &self.into_member_id, caller.member_id()?)?;
         require_movable(state, &duplicate, &kept)?;
         fobs::merge::require_room(view, &site_id, &self.member_id, &self.into_member_id)?;

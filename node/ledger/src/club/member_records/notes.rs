@@ -49,13 +49,7 @@ impl Action for MembershipNote {
         ids::prose("text", &self.text, TEXT_BYTES_MAX)?;
         ensure(
             self.text.trim_ascii().is_empty() == (self.remove > 0),
-            || {
-                invalid(
-                    "membership.note",
-                    "text",
-                    "Write a note, or name one to remove.",
-                )
-            },
+            || invalid("text", reason!("membership.note/missing")),
         )
     }
 
@@ -66,14 +60,11 @@ impl Action for MembershipNote {
         let all = history::newest(view.state, NOTES, &self.member_id, &site_id, NOTES_MAX);
         if self.remove == 0 {
             ensure(all.len() < NOTES_MAX, || {
-                exhausted(
-                    "membership.notes",
-                    "There can be 50 notes about a member. Remove one first.",
-                )
+                exhausted(reason!("membership.notes"))
             })?;
         } else {
             ensure(all.iter().any(|it| it.number == self.remove), || {
-                not_found("membership.note", "There is no such note.")
+                not_found(reason!("membership.note/unknown"))
             })?;
         }
         Ok(site_id)

@@ -30,12 +30,7 @@ impl Action for MembershipWait {
         let membership = club_records::membership(view.state, &self.member_id)?;
         ensure(
             membership.standing() == Standing::Applied && !membership.is_waiting,
-            || {
-                precond(
-                    "membership.waiting",
-                    "Only an open application can go on the waiting list.",
-                )
-            },
+            || precond(reason!("membership.waiting")),
         )?;
         Ok(Membership {
             is_waiting: true,
@@ -66,7 +61,7 @@ impl Action for ErasureRequest {
         club_records::require_unreleased(&membership)?;
         ensure(
             membership.erasure_asked_on.is_empty() != self.withdraw,
-            || precond("membership.same", "That would change nothing."),
+            || precond(reason!("membership.same")),
         )?;
         let today = club_records::zone(view.state, &membership.site_id).day(view.time_ms);
         membership.erasure_asked_on = if self.withdraw {

@@ -67,7 +67,7 @@ fn month(field: &str, typed: &str, otherwise: Day) -> Result<Day, Refusal> {
     match typed {
         "" => Ok(otherwise),
         _ => Day::parse(&format!("{typed}-01"))
-            .ok_or_else(|| invalid("report.month", field, "A month is written like 2027-01.")),
+            .ok_or_else(|| invalid(field, reason!("report.month"))),
     }
 }
 
@@ -76,11 +76,7 @@ fn span(request: &GetReportRequest, today: Day) -> Result<(Day, Day), Refusal> {
     let to = month("to", &request.to, today.first(0))?;
     let from = month("from", &request.from, to.first(-11))?;
     ensure((from..from.first(MONTHS_MAX)).contains(&to), || {
-        invalid(
-            "report.range",
-            "from",
-            "The first month comes before the last, by a hundred years at most.",
-        )
+        invalid("from", reason!("report.range"))
     })?;
     Ok((from, to))
 }
@@ -134,11 +130,7 @@ impl<'s> Period<'s> {
     ) -> Result<Self, Refusal> {
         let newest = tables::meta(state).height;
         ensure(request.height <= newest, || {
-            invalid(
-                "report.height",
-                "height",
-                format!("This node is at height {newest}."),
-            )
+            invalid("height", reason!("report.height", newest))
         })?;
         if request.height == 0 {
             request.height = newest;
@@ -162,7 +154,7 @@ impl<'s> Period<'s> {
         let has_machines = places.has_site(site_id);
         ensure(
             site_id.is_empty() || has_machines || sites::find(state, site_id).is_some(),
-            || not_found("site", "There is no such site."),
+            || not_found(reason!("site/no_such")),
         )?;
         let has_group = request.group.is_empty() || {
             let rows = opening
@@ -172,9 +164,7 @@ impl<'s> Period<'s> {
             rows.filter_map(membership)
                 .any(|one| is_meant(&request, &one))
         };
-        ensure(has_group, || {
-            not_found("club.group", "Nobody was ever in this group.")
-        })?;
+        ensure(has_group, || not_found(reason!("club.group/never_used")))?;
 
         let zone = club.as_ref().map(Club::clocks).unwrap_or_default();
         let (from, to) = span(&request, zone.day(known_ms))?;

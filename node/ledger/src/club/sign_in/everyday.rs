@@ -39,10 +39,7 @@ fn require_belonging(
     let belongs = club_records::membership(state, member_id).is_ok_and(|one| one.standing().runs())
         || responsibility::for_member(state, member_id) == responsibility::for_site(state, site_id);
     ensure(belongs || !responsibility::is_enforced(view), || {
-        denied(
-            "sign_in.club",
-            "This club can sign in only those who belong to it now.",
-        )
+        denied(reason!("sign_in.club"))
     })
 }
 
@@ -67,30 +64,21 @@ fn origin(
                 && rights::may_assist(view, caller, &club.site_id, Permission::Invite, id)
         };
         ensure(club.is_some_and(may), || {
-            denied(
-                "site.permission",
-                "Only the staff of their club can sign in a member, and only one without an admin role.",
-            )
+            denied(reason!("site.permission/sign_in"))
         })?;
         ensure(by_staff(id).allows(view), || {
-            exhausted(
-                "sign_in.count",
-                "Staff have signed this member in three times today. Try again tomorrow.",
-            )
+            exhausted(reason!("sign_in.count"))
         })?;
         return Ok(KeyOrigin::Staff);
     }
     custodians::require_named(state, caller, club)?;
     ensure(persons::person(state, id).has_mail(), || {
-        precond("sign_in.address", "This member has no email address.")
+        precond(reason!("sign_in.address"))
     })?;
     persons::addresses::require_vouched(view, id)?;
     let last_ms = members::sign_in_state(state, id).link_ms;
     ensure(is_fresh(view, issue.requested_ms, last_ms, LINK_MS), || {
-        precond(
-            "sign_in.link",
-            "This link has been used, or has expired. Ask for a new one.",
-        )
+        precond(reason!("sign_in.link"))
     })?;
     Ok(KeyOrigin::Email)
 }
@@ -117,19 +105,11 @@ impl Action for KeyIssue {
         foreign_members::require_ours(state, id)?;
         ensure(
             !has_role(&member, Role::Operator) && !has_role(&member, Role::Copayer),
-            || {
-                denied(
-                    "sign_in.officer",
-                    "Operators and copayers sign in with a passkey, a password or one of their devices.",
-                )
-            },
+            || denied(reason!("sign_in.officer")),
         )?;
         require_belonging(view, id, &site_id)?;
         ensure(!members::sign_in_state(state, id).disabled, || {
-            denied(
-                "sign_in.disabled",
-                "Signing in by email or with the help of staff is switched off for this account.",
-            )
+            denied(reason!("sign_in.disabled"))
         })?;
         if !members::has_signed_in(state, &member) {
             members::QUOTA.require(view, &responsibility::for_site(state, &site_id))?;
@@ -178,11 +158,7 @@ impl Action for EverydaySet {
 
     fn check(&self) -> Result<(), Refusal> {
         ensure(self.day_sats_max <= SATS_MAX, || {
-            invalid(
-                "key.sats",
-                "day_sats_max",
-                "That is more than there will ever be.",
-            )
+            invalid("day_sats_max", reason!("key.sats"))
         })
     }
 

@@ -98,18 +98,12 @@ impl Action for PasskeyAdd {
 
     fn check(&self) -> Result<(), Refusal> {
         ensure(self.rp_id.len() <= HOST_BYTES_MAX, || {
-            invalid("passkey.kind", "rp_id", "That is too long for a host name.")
+            invalid("rp_id", reason!("passkey.kind/host"))
         })?;
         ensure(
             (1..=CREDENTIAL_ID_BYTES_MAX).contains(&self.credential_id.len())
                 && verifier(&self.public).is_some(),
-            || {
-                invalid(
-                    "passkey.kind",
-                    "public",
-                    "This kind of passkey is not supported. It has to be ES256, or RS256 with 2048 bits.",
-                )
-            },
+            || invalid("public", reason!("passkey.kind/algorithm")),
         )
     }
 
@@ -149,13 +143,7 @@ impl Action for PasskeySignIn {
         let parts = [&self.authenticator_data, &self.client_data, &self.signature];
         ensure(
             parts.iter().all(|part| part.len() <= RESPONSE_BYTES_MAX),
-            || {
-                invalid(
-                    "passkey.response",
-                    "",
-                    "The passkey's response is too long.",
-                )
-            },
+            || invalid("", reason!("passkey.response")),
         )?;
         public_key::check("key", &self.key)
     }
@@ -181,14 +169,11 @@ impl Action for PasskeySignIn {
         let last_ms = members::sign_in_state(state, &self.member_id).passkey_ms;
         ensure(
             is_fresh(view, self.requested_ms, last_ms, CLOCK_MS_MAX),
-            || precond("passkey.expired", "That has taken too long. Try again."),
+            || precond(reason!("passkey.expired")),
         )?;
         let counted = keys[at].sign_count;
         ensure(counted == 0 || used.sign_count > counted, || {
-            unauth(
-                "passkey.counter",
-                "This passkey may have been copied. Sign in another way, and replace it.",
-            )
+            unauth(reason!("passkey.counter"))
         })?;
         if let Some(mut member) = frozen_owner(view, self) {
             member.keys[at] = used;

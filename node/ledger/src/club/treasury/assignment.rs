@@ -53,11 +53,7 @@ pub(super) fn check_parts(parts: &[BookPart]) -> Result<(), Refusal> {
     };
     ensure(
         parts.len() <= PARTS_MAX && parts.iter().all(is_sound),
-        || {
-            let message =
-                "A line has up to 20 parts, each with a purpose and what belongs to that.";
-            invalid("books.parts", "parts", message)
-        },
+        || invalid("parts", reason!("books.parts")),
     )?;
     parts.iter().try_for_each(|it| {
         check_amount("parts.amount", it.amount.unsigned_abs(), 0)?;
@@ -80,18 +76,13 @@ pub(super) fn require_parts<'p>(
         let is_known = id.is_empty()
             || before.iter().any(|it| it.member_id == id)
             || club_records::membership(view.state, id).is_ok_and(|it| it.site_id == *site_id);
-        ensure(is_known, || {
-            not_found("bank.member", format!("{id} is not in this club."))
-        })?;
+        ensure(is_known, || not_found(reason!("bank.member", id)))?;
         if part.purpose() == BookPurpose::Claim {
             let claim = claims::find(view.state, site_id, &part.claim_id)?;
             let is_due = claim.state() == ExpenseState::Approved
                 || before.iter().any(|it| it.claim_id == claim.id);
             let fits = part.amount == -claim.amount.cast_signed() && paid.insert(claim.id);
-            ensure(is_due && fits, || {
-                let message = "A claim is paid once and in full, after it has been approved.";
-                precond("expense.due", message)
-            })?;
+            ensure(is_due && fits, || precond(reason!("expense.due")))?;
         }
     }
     Ok(())
@@ -131,9 +122,7 @@ pub(in crate::club) fn require_unreversed(
         later.extend(related.map(|one| (one.path(), one.amount)));
     }
     ensure(later.values().sum::<i64>() >= 0, || {
-        let message = "This payment was refunded or disputed, and that is booked already. \
-                       To book it as something else, change the line that took it back first.";
-        precond("books.reversed", message)
+        precond(reason!("books.reversed"))
     })
 }
 
@@ -186,13 +175,9 @@ impl Action for BooksAssign {
         let club = for_treasurer(view, caller, Self::ACTION, &self.site_id)?;
         let before = lines::find(view.state, &self.site_id, &self.booked_on, &self.line_id)?;
         ensure(before.version == self.version, || {
-            let message = "Somebody else has changed this line. Look at it again.";
-            aborted("books.version", message)
+            aborted(reason!("books.version/line"))
         })?;
-        ensure(!before.is_sale(), || {
-            let message = "This line belongs to a sale at a machine, and follows that sale.";
-            precond("books.sale", message)
-        })?;
+        ensure(!before.is_sale(), || precond(reason!("books.sale")))?;
         require_unreversed(view.state, &self.site_id, &before)?;
         let now = assigned(self, &before);
         let fits = |it: &BankBooking| {
@@ -201,8 +186,7 @@ impl Action for BooksAssign {
         };
         let may_differ = now.amount == before.amount || !before.foreign_amount.is_empty();
         ensure(may_differ && now.booking.iter().all(fits), || {
-            let message = "This does not fit the amount that the bank has booked.";
-            precond("books.amount", message)
+            precond(reason!("books.amount"))
         })?;
         require_parts(view, &self.site_id, now.parts.iter(), &before.parts)?;
         if now.booking != before.booking {

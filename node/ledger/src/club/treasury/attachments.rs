@@ -25,11 +25,7 @@ pub(in crate::club) fn check(it: &Attachment) -> Result<(), Refusal> {
     ids::bytes32("attachment.digest", &it.digest)?;
     ids::text("attachment.key", &it.key)?;
     ensure((1..=ATTACHMENT_BYTES_MAX).contains(&it.bytes), || {
-        invalid(
-            "books.attachment",
-            "attachment",
-            "A receipt has up to 8 MiB.",
-        )
+        invalid("attachment", reason!("books.attachment"))
     })
 }
 
@@ -49,8 +45,7 @@ pub(in crate::club) fn require_room<'a>(
     }
     let used = || used(view.state, &responsibility::for_site(view.state, site_id));
     ensure(more == 0 || used() + more <= OPERATOR_BYTES_MAX, || {
-        let message = "One operator's clubs have room for 2 GiB of receipts.";
-        exhausted("books.room", message)
+        exhausted(reason!("books.room"))
     })
 }
 

@@ -41,7 +41,7 @@ pub(super) static GROUPS: Index = Index {
 };
 
 fn unknown() -> Refusal {
-    not_found("expense.claim", "There is no such expense claim.")
+    not_found(reason!("expense.claim"))
 }
 
 pub(super) fn find(
@@ -94,15 +94,11 @@ impl Action for ExpenseSubmit {
         let (state, site_id, member_id) = (view.state, &self.site_id, caller.member_id()?);
         let club = club_records::find(state, site_id)
             .filter(|club| !club.currency.is_empty() && rights::belongs(state, member_id, site_id));
-        let club = club.ok_or_else(|| {
-            let message = "You can claim expenses only at your own club, in its currency.";
-            not_found("expense.club", message)
-        })?;
+        let club = club.ok_or_else(|| not_found(reason!("expense.club")))?;
         bookings::require_past(view, &club, &self.spent_on)?;
         let waiting: Vec<()> = GROUPS.first(state, &format!("{site_id}/{member_id}"), WAITING_MAX);
         ensure(waiting.len() < WAITING_MAX, || {
-            let message = "You have 20 claims that are waiting or declined. Withdraw some first.";
-            exhausted("expense.count", message)
+            exhausted(reason!("expense.count"))
         })?;
         attachments::require_room(view, site_id, self.attachment.iter())?;
         let id = ids::fresh('e', caller);
@@ -148,8 +144,7 @@ impl Action for ExpenseWithdraw {
         ensure(it.member_id == member_id, unknown)?;
         let is_in_books = matches!(it.state(), ExpenseState::Approved | ExpenseState::Paid);
         ensure(!is_in_books && it.category_id.is_empty(), || {
-            let message = "This claim has been in the books, so it stays. Ask the treasurer.";
-            precond("expense.booked", message)
+            precond(reason!("expense.booked"))
         })
     }
 
@@ -173,11 +168,10 @@ impl Action for ExpenseDecide {
         let club = for_treasurer(view, caller, Self::ACTION, &self.site_id)?;
         let it = find(view.state, &self.site_id, &self.claim_id)?;
         ensure(it.member_id != caller.member_id()?, || {
-            denied("expense.own", "Somebody else has to decide your own claim.")
+            denied(reason!("expense.own"))
         })?;
         ensure(it.state() != ExpenseState::Paid, || {
-            let message = "This claim is paid. Assign that payment to something else first.";
-            precond("expense.paid", message)
+            precond(reason!("expense.paid"))
         })?;
         Ok(Box::new((club, it)))
     }

@@ -71,7 +71,7 @@ pub(in crate::club) fn find(
     id: &str,
 ) -> Result<BookLine, Refusal> {
     tables::read(state, &key(LINES, site_id, &format!("{booked_on}/{id}")))
-        .ok_or_else(|| not_found("books.line", "The books have no such line."))
+        .ok_or_else(|| not_found(reason!("books.line/unknown")))
 }
 
 pub(super) fn save(scope: &mut Scope<'_>, site_id: &SiteId, it: &BookLine) {
@@ -85,11 +85,7 @@ pub(super) fn require_open_year(
 ) -> Result<(), Refusal> {
     ensure(
         it.booked_on >= journal::first_open_day(state, site_id),
-        || {
-            let message =
-                "This line belongs to a closed year, so it stays. You can still assign it.";
-            precond("books.closed", message)
-        },
+        || precond(reason!("books.closed")),
     )
 }
 
@@ -201,12 +197,10 @@ fn check(it: &BookLine) -> Result<(), Refusal> {
     it.attachment.iter().try_for_each(attachments::check)?;
     assignment::check_parts(&it.parts)?;
     ensure(!it.is_fetched(), || {
-        let message = "Only a line of an import can have references.";
-        invalid("books.line", "lines.references", message)
+        invalid("lines.references", reason!("books.line/not_imported"))
     })?;
     ensure(it.booking.is_none() && it.version == 0, || {
-        let message = "Add the line first, and then assign its dues.";
-        invalid("books.line", "lines.booking", message)
+        invalid("lines.booking", reason!("books.line/dues"))
     })
 }
 
@@ -226,8 +220,7 @@ pub(in crate::club) fn check_contents(it: &BookLine) -> Result<(), Refusal> {
     ids::prose("lines.text", &it.text, TEXT_BYTES_MAX)?;
     ids::prose("lines.doubt", &it.doubt, TEXT_BYTES_MAX)?;
     ensure(it.references.len() <= REFERENCES_MAX, || {
-        let message = "A line has up to four references.";
-        invalid("books.line", "lines.references", message)
+        invalid("lines.references", reason!("books.line/references"))
     })?;
     (it.references.iter()).try_for_each(|id| ids::reference("lines.references", id))
 }
@@ -239,9 +232,7 @@ impl Action for BooksAdd {
         ids::id("site_id", &self.site_id)?;
         let paths = BTreeSet::from_iter(self.lines.iter().map(BookLine::path));
         let fits = (1..=LINES_MAX).contains(&paths.len()) && paths.len() == self.lines.len();
-        ensure(fits, || {
-            invalid("books.lines", "lines", "Add 1 to 100 lines, each once.")
-        })?;
+        ensure(fits, || invalid("lines", reason!("books.lines")))?;
         self.lines.iter().try_for_each(check)
     }
 
@@ -250,10 +241,7 @@ impl Action for BooksAdd {
         for it in &self.lines {
             bookings::require_past(view, &club, &it.booked_on)?;
             let is_new = find(view.state, &self.site_id, &it.booked_on, &it.id).is_err();
-            ensure(is_new, || {
-                let message = "Somebody has just added these lines. Check the statement again.";
-                exists("books.exists", message)
-            })?;
+            ensure(is_new, || exists(reason!("books.exists")))?;
         }
         let files = self.lines.iter().flat_map(|it| &it.attachment);
         attachments::require_room(view, &self.site_id, files)?;
@@ -298,10 +286,7 @@ impl Action for BooksRemove {
         let club = for_treasurer(view, caller, Self::ACTION, &self.site_id)?;
         let it = find(view.state, &self.site_id, &self.booked_on, &self.line_id)?;
         require_open_year(view.state, &self.site_id, &it)?;
-        ensure(!it.is_fetched(), || {
-            let message = "This line was read from Stripe, so it stays. You can still assign it.";
-            precond("books.fetched", message)
-        })?;
+        ensure(!it.is_fetched(), || precond(reason!("books.fetched")))?;
         (it.booking.iter()).try_for_each(|it| corrections::require_correctable(view, &club, it))?;
         Ok(Box::new((club, it)))
     }
@@ -331,7 +316,7 @@ impl Action for BooksBalances {
     fn check(&self) -> Result<(), Refusal> {
         ids::id("site_id", &self.site_id)?;
         ensure((1..=DAYS_MAX).contains(&self.days.len()), || {
-            invalid("books.days", "days", "Give 1 to 400 balances at once.")
+            invalid("days", reason!("books.days"))
         })?;
         self.days.iter().try_for_each(|it| {
             ids::id("days.account_id", &it.account_id)?;

@@ -101,10 +101,7 @@ impl Action for BooksMovePayment {
             && of(state, site_id, &entry.member_id).contains(&entry)
             && (entry.reference.is_empty()
                 || dues::recorded_transfer(state, site_id, &entry.reference).is_some());
-        ensure(stands, || {
-            let message = "This is no payment that can be moved. It may have been undone already.";
-            not_found("books.payment", message)
-        })?;
+        ensure(stands, || not_found(reason!("books.payment")))?;
         bookings::require_part(view, &club, &part(&entry, &entry.member_id), true)?;
         if !self.to_member_id.is_empty() {
             bookings::require_part(view, &club, &part(&entry, &self.to_member_id), false)?;

@@ -54,8 +54,7 @@ fn check_list<'a>(
         ids::id(field, id)?;
         ids::text(field, name)?;
         ensure(seen.insert(id) && seen.len() <= most, || {
-            let message = "A club has up to 20 accounts and 200 categories, each with its own id.";
-            invalid("books.settings", field, message)
+            invalid(field, reason!("books.settings"))
         })?;
     }
     Ok(())
@@ -85,8 +84,7 @@ impl Action for BooksSet {
         for_treasurer(view, caller, Self::ACTION, &self.site_id)?;
         let seen = self.settings.as_ref().map_or(0, |it| it.version);
         ensure(find(view.state, &self.site_id).version == seen, || {
-            let message = "Somebody else has changed these settings. Look at them again.";
-            aborted("books.version", message)
+            aborted(reason!("books.version/settings"))
         })
     }
 
@@ -108,14 +106,11 @@ impl Action for BooksClose {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
         let club = for_treasurer(view, caller, Self::ACTION, &self.site_id)?;
         ensure(!clock::has_leapt_at(view.state, view.time_ms), || {
-            let message = "The server's clock has leapt. Whoever runs it has to confirm the time.";
-            precond("books.clock", message)
+            precond(reason!("books.clock"))
         })?;
         let this_year = club.clocks().day(view.time_ms).0.year().unsigned_abs();
         let open = journal::closed_year(view.state, &self.site_id) + 1..this_year.into();
-        ensure(open.contains(&self.year), || {
-            precond("books.year", "That year is not over, or is closed already.")
-        })
+        ensure(open.contains(&self.year), || precond(reason!("books.year")))
     }
 
     fn execute(self, (): (), scope: &mut Scope<'_>, _: &Caller) -> String {
@@ -144,22 +139,14 @@ impl Action for BooksSendReceipt {
         let is_own = club_records::site_of(state, id) == self.site_id;
         let (_, gifts) = query::donations(state, &self.site_id, id, &about(self));
         ensure(is_own && !gifts.is_empty(), || {
-            not_found(
-                "books.donation",
-                "The books have no such donation of a member.",
-            )
+            not_found(reason!("books.donation"))
         })?;
         ensure(persons::person(state, id).gets(MailKind::Donation), || {
-            let message = "This member gets no email. Download the receipt instead.";
-            precond("books.email", message)
+            precond(reason!("books.email"))
         })?;
         ensure(
             PerDay::new(id, "donation", RECEIPTS_MAX).allows(view),
-            || {
-                let message =
-                    "This member has had many receipts today. Send one for the whole year.";
-                exhausted("books.receipts", message)
-            },
+            || exhausted(reason!("books.receipts")),
         )
     }
 

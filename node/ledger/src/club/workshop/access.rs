@@ -72,10 +72,7 @@ impl User {
         let roles = people::find(state, site_id, id).roles;
         if roles.is_empty() {
             let visit = visit(state, site_id, id).filter(|it| it.ended_ms == 0 || it.is_banned);
-            let visit = visit.ok_or_else(|| {
-                let message = "Agree to pay for this club's tools first, on the tool's page.";
-                denied("workshop.visitor", message)
-            })?;
+            let visit = visit.ok_or_else(|| denied(reason!("workshop.visitor")))?;
             ensure(
                 !visit.is_banned && !rights::is_private(state, site_id),
                 unwelcome,
@@ -136,25 +133,18 @@ impl User {
         ensure(skills.is_trained, untrained)?;
         ensure(
             !self.is_in_debt || tool.prices.unwrap_or_default().is_free(),
-            || {
-                precond(
-                    "tool.debt",
-                    "You owe this club money. Top up your balance first.",
-                )
-            },
+            || precond(reason!("tool.debt")),
         )?;
         Ok(skills)
     }
 }
 
 fn unwelcome() -> Refusal {
-    let message = "You cannot use this club's tools at the moment. Ask its board.";
-    denied("workshop.member", message)
+    denied(reason!("workshop.member"))
 }
 
 pub(super) fn untrained() -> Refusal {
-    let message = "This tool needs a training that you do not have. Ask a trainer.";
-    denied("tool.training", message)
+    denied(reason!("tool.training"))
 }
 
 pub(super) fn require_maintainer(
@@ -167,10 +157,5 @@ pub(super) fn require_maintainer(
     let may = (qualifications(state, tool, id).iter().any(is_appointed)
         && rights::belongs(state, id, &tool.site_id))
         || rights::require_admin_key(state, caller, &tool.site_id, Permission::Machines).is_ok();
-    ensure(may, || {
-        denied(
-            "tool.maintainer",
-            "Only the tool's maintainers can do this.",
-        )
-    })
+    ensure(may, || denied(reason!("tool.maintainer")))
 }

@@ -35,12 +35,7 @@ pub fn trainees(
     };
     let training = Training::find(state, training_id)
         .filter(may_record)
-        .ok_or_else(|| {
-            denied(
-                "training.trainer",
-                "Only this training's trainers and the club's staff can do this.",
-            )
-        })?;
+        .ok_or_else(|| denied(reason!("training.trainer")))?;
     Ok(people::at(state, &training.site_id)
         .into_iter()
         .map(|row| row.member_id)

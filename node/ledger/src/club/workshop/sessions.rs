@@ -92,18 +92,15 @@ pub(super) fn require_agent(view: &View<'_>, tool: &Tool) -> Result<MachineId, R
     let id = tool.wiring.clone().unwrap_or_default().machine_id;
     let machine = machine_records::find(view.state, &id).ok();
     let machine = machine.filter(|it| it.site == tool.site_id);
-    let machine = machine.ok_or_else(|| precond("tool.wiring", "This tool has no plug."))?;
-    sellable::require_alive(view, &machine).map_err(|_| {
-        let message = "The workshop's computer is not answering. Fobs may still work.";
-        precond("tool.offline", message)
-    })?;
+    let machine = machine.ok_or_else(|| precond(reason!("tool.wiring")))?;
+    sellable::require_alive(view, &machine).map_err(|_| precond(reason!("tool.offline")))?;
     Ok(id)
 }
 
 /// The same, for a tool that has passed its test.
 pub(super) fn require_ready(view: &View<'_>, tool: &Tool) -> Result<MachineId, Refusal> {
     let id = require_agent(view, tool)?;
-    let untested = || precond("tool.untested", "This tool's plug has not passed its test.");
+    let untested = || precond(reason!("tool.untested"));
     (tool.test() == ToolTestResult::Passed)
         .then_some(id)
         .ok_or_else(untested)

@@ -29,10 +29,7 @@ pub fn messages(
         })
     };
     if !visibility::shows(state, reader, any) {
-        return Err(denied(
-            "reader.role",
-            "Messages are for the members of their site.",
-        ));
+        return Err(denied(reason!("reader.role/messages")));
     }
     let after = (asked.before_ms > 0).then(|| messages::key(site_id, asked.before_ms));
     let time = |one: &SiteMessage| one.time_ms.to_string();

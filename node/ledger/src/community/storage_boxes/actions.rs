@@ -19,7 +19,7 @@ use crate::identity::sites::rights;
 /// The pages read all boxes of a site at once.
 pub(crate) static QUOTA: Quota = Quota {
     things: "storage boxes",
-    rule: "storage_box.count",
+    reason: |max| reason!("storage_box.count", max),
     max: 5_000,
     binds_sole_operator: true,
 };
@@ -29,17 +29,13 @@ fn quota_id(it: &StorageBox) -> String {
 }
 
 fn find(view: &View<'_>, site_id: &SiteId, id: &str) -> Result<StorageBox, Refusal> {
-    tables::read(view.state, &key(site_id, id))
-        .ok_or_else(|| not_found("storage_box", "This site has no such storage box."))
+    tables::read(view.state, &key(site_id, id)).ok_or_else(|| not_found(reason!("storage_box")))
 }
 
 fn find_free(view: &View<'_>, site_id: &SiteId, id: &str) -> Result<StorageBox, Refusal> {
     let found = find(view, site_id, id)?;
     ensure(found.given_at_ms == 0, || {
-        precond(
-            "storage_box.taken",
-            "Somebody has this box. Take it back first.",
-        )
+        precond(reason!("storage_box.taken"))
     })?;
     Ok(found)
 }
@@ -60,8 +56,7 @@ impl Action for StorageBoxSet {
             // A role below a club outlasts the membership, so nobody would count as a former member.
             let club = club_records::nearest(view.state, &self.site_id);
             ensure(club.is_none_or(|club| club.site_id == self.site_id), || {
-                let message = "Add the box at the club itself, and enter this room as its place.";
-                precond("storage_box.site", message)
+                precond(reason!("storage_box.site"))
             })?;
             QUOTA.require(view, &responsibility::for_site(view.state, &self.site_id))?;
             let id = ids::fresh('b', caller);
@@ -78,8 +73,7 @@ impl Action for StorageBoxSet {
         it.place.clone_from(&self.place);
         let namesakes: Vec<StorageBox> = BY_LABEL.rows(view.state, &label_key(&it));
         ensure(namesakes.iter().all(|other| other.id == it.id), || {
-            let message = "Another box has this label. Choose a different one.";
-            exists("storage_box.label", message)
+            exists(reason!("storage_box.label"))
         })?;
         Ok(it)
     }
@@ -104,8 +98,7 @@ impl Action for StorageBoxGive {
         let (state, site_id) = (view.state, &self.site_id);
         rights::site(state, caller, Self::ACTION, site_id)?;
         ensure(is_member(state, site_id, &self.member_id), || {
-            let message = "Only an active member of this site can get a box.";
-            precond("storage_box.member", message)
+            precond(reason!("storage_box.member"))
         })?;
         find_free(view, site_id, &self.box_id)
     }
@@ -129,8 +122,7 @@ impl Action for StorageBoxTakeBack {
         rights::site(view.state, caller, Self::ACTION, &self.site_id)?;
         let it = find(view, &self.site_id, &self.box_id)?;
         ensure(it.given_at_ms > 0 && it.member_id == self.member_id, || {
-            let message = "That member does not have this box. Check who has it now.";
-            aborted("storage_box.holder", message)
+            aborted(reason!("storage_box.holder"))
         })?;
         Ok(it)
     }

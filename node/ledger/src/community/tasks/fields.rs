@@ -1,5 +1,6 @@
 //! Which values the fields of a task can have.
 
+use dctrl_proto::refusal::Reason;
 use dctrl_proto::task_list::Repeat;
 use dctrl_proto::text::is_encrypted;
 use dctrl_proto::v1::{MemberId, PromiseFields, PromiseKind, PromiseList, Refusal, Sats};
@@ -18,10 +19,8 @@ const SATS_MAX: Sats = Sats(100_000_000);
 /// For how long a device may have kept what was typed.
 const WRITTEN_MS_MAX: u64 = 30 * DAY_MS;
 
-fn rule(holds: bool, at: &str, field: &str, message: &str) -> Result<(), Refusal> {
-    ensure(holds, || {
-        invalid("promise.fields", format!("{at}.{field}"), message)
-    })
+fn rule(holds: bool, at: &str, field: &str, reason: Reason) -> Result<(), Refusal> {
+    ensure(holds, || invalid(format!("{at}.{field}"), reason))
 }
 
 /// Whether they are right in themselves; the title only if it is meant.
@@ -32,17 +31,12 @@ pub(super) fn check(at: &str, fields: &PromiseFields, with_title: bool) -> Resul
     ids::prose(&format!("{at}.notes"), &fields.notes, NOTES_BYTES_MAX)?;
     ids::day_or_none(&format!("{at}.due_on"), &fields.due_on)?;
     let repeats = fields.repeat.is_empty() || Repeat::parse(&fields.repeat).is_some();
-    rule(
-        repeats,
-        at,
-        "repeat",
-        "It is written like P3D, P2W, P1M or P1Y, up to ten years.",
-    )?;
+    rule(repeats, at, "repeat", reason!("promise.fields/duration"))?;
     rule(
         fields.remind_days <= 365,
         at,
         "remind_days",
-        "A reminder comes 365 days before at most.",
+        reason!("promise.fields/reminder"),
     )?;
     check_count(at, &fields.tags)?;
     for tag in &fields.tags {
@@ -51,7 +45,7 @@ pub(super) fn check(at: &str, fields: &PromiseFields, with_title: bool) -> Resul
             tag.len() <= TAG_BYTES_MAX,
             at,
             "tags",
-            &format!("A tag has {TAG_BYTES_MAX} bytes at most."),
+            reason!("promise.fields/tag", max = TAG_BYTES_MAX),
         )?;
     }
     [
@@ -65,7 +59,7 @@ pub(super) fn check(at: &str, fields: &PromiseFields, with_title: bool) -> Resul
             sats <= SATS_MAX,
             at,
             field,
-            "An amount is one bitcoin at most.",
+            reason!("promise.fields/amount"),
         )
     })
 }
@@ -75,7 +69,7 @@ pub(super) fn check_count(at: &str, tags: &[String]) -> Result<(), Refusal> {
         tags.len() <= TAGS_MAX,
         at,
         "tags",
-        &format!("A promise has {TAGS_MAX} tags at most."),
+        reason!("promise.fields/tags", max = TAGS_MAX),
     )
 }
 
@@ -93,14 +87,14 @@ pub(super) fn check_amounts(
         fields.month_sats == Sats::ZERO && fields.cap_sats == Sats::ZERO,
         at,
         "month_sats",
-        "Only the reward of a chore grows.",
+        reason!("promise.fields/growth"),
     )?;
     let pays = kind == PromiseKind::Settlement && !to_id.is_empty();
     rule(
         pays == (fields.sats > Sats::ZERO),
         at,
         "sats",
-        "A settlement with somebody has an amount; a pledge has none.",
+        reason!("promise.fields/settlement"),
     )
 }
 
@@ -118,11 +112,7 @@ pub(super) fn require_ahead(
     };
     let today = lists::zone(view.state, list).day(typed_ms).to_string();
     ensure(due_on.is_empty() || *due_on >= *today, || {
-        invalid(
-            "promise.due",
-            format!("{at}.due_on"),
-            format!("{due_on} is past."),
-        )
+        invalid(format!("{at}.due_on"), reason!("promise.due", due_on))
     })
 }
 

@@ -64,10 +64,7 @@ pub(super) fn has(state: &dyn StateRead, list: &PromiseList, member_id: &MemberI
 }
 
 pub(super) fn unknown() -> Refusal {
-    not_found(
-        "list",
-        "There is no such list, or it is not shared with you.",
-    )
+    not_found(reason!("list"))
 }
 
 /// Loads a list that the signer has access to.
@@ -106,10 +103,7 @@ pub(super) fn require_custodian(
     list: &PromiseList,
 ) -> Result<(), Refusal> {
     ensure(is_custodian(state, caller, list), || {
-        denied(
-            "list.keeper",
-            "This is for the list's owner, or for the staff of its site.",
-        )
+        denied(reason!("list.keeper"))
     })
 }
 
@@ -120,10 +114,7 @@ pub(super) fn require_treasurer(
     list: &PromiseList,
 ) -> Result<(), Refusal> {
     ensure(holds(state, caller, list, Permission::Cash), || {
-        denied(
-            "promise.reward",
-            "A reward is for a site's list, and takes the permission `cash` there, with a key for the desk.",
-        )
+        denied(reason!("promise.reward"))
     })
 }
 

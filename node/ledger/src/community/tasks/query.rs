@@ -99,7 +99,7 @@ fn parse(cursor: &str) -> Result<(u64, u64), Refusal> {
     let parts = cursor
         .split_once('.')
         .and_then(|(had, began)| Some((had.parse().ok()?, began.parse().ok()?)));
-    parts.ok_or_else(|| invalid("list.cursor", "cursor", "The cursor is not from a list."))
+    parts.ok_or_else(|| invalid("cursor", reason!("list.cursor/format")))
 }
 
 /// What has changed in a list since a cursor.
@@ -123,10 +123,7 @@ pub fn task_changes(
         .then(|| parse(&asked.cursor))
         .transpose()?;
     if cursor.is_some_and(|(had, began)| had.max(began) > clock.revision) {
-        return Err(unavailable(
-            "list.behind",
-            "This node has not come as far as your cursor: ask again, or ask another one.",
-        ));
+        return Err(unavailable(reason!("list.behind")));
     }
     let anew = cursor.is_some_and(|(had, began)| had.max(began) < clock.forgotten);
     let (had, began) = cursor.filter(|_| !anew).unwrap_or((0, clock.revision));

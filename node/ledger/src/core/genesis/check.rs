@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use dctrl_proto::protocol_version::NEWEST;
+use dctrl_proto::refusal::Reason;
 use dctrl_proto::v1::{Consensus, Genesis, Policy, Refusal};
 
 use crate::core::money::{SATS_MAX, UNDERPAID_BPS_MAX};
@@ -25,14 +26,14 @@ impl Problems {
         self.0.extend(found);
     }
 
-    pub(crate) fn add(&mut self, rule: &str, field: impl Into<String>, message: impl Into<String>) {
-        self.0.push(invalid(rule, field, message));
+    pub(crate) fn add(&mut self, field: impl Into<String>, reason: Reason) {
+        self.0.push(invalid(field, reason));
     }
 
     /// Reports a problem if a list is too long.
     pub(crate) fn size(&mut self, field: &str, rows: usize) {
         if rows > ROWS_MAX {
-            self.add("genesis.size", field, format!("More than {ROWS_MAX} rows."));
+            self.add(field, reason!("genesis.size", max = ROWS_MAX));
         }
     }
 }
@@ -45,8 +46,7 @@ impl<'g> Unique<'g> {
     /// Records a value. A duplicate is refused with the location of its first use.
     pub(crate) fn claim(&mut self, rule: &str, value: &'g [u8], at: String) -> Result<(), Refusal> {
         if let Some(first) = self.0.get(value) {
-            let message = format!("The same stands at {first}.");
-            return Err(invalid(rule, at, message));
+            return Err(invalid(at, reason!("genesis.duplicate", first)).with_rule(rule));
         }
         self.0.insert(value, at);
         Ok(())
@@ -67,25 +67,21 @@ pub(super) fn check(genesis: &Genesis) -> Result<(), Vec<Refusal>> {
         || !genesis.network.is_empty()
         || !genesis.chain_genesis_hash.is_empty()
     {
-        let message =
-            "Without a descriptor, leave out network, chain_genesis_hash and payouts too.";
-        problems.add("genesis.descriptor", "descriptor", message);
+        problems.add("descriptor", reason!("genesis.descriptor/left_out"));
     }
     for feature in feature::of(genesis.rules) {
         (feature.check)(genesis, &mut problems);
     }
     keys(genesis, &mut problems);
     if genesis.rules > NEWEST {
-        let message =
-            format!("This program knows the rules up to number {NEWEST}: install a newer one.");
-        problems.add("genesis.rules", "rules", message);
+        problems.add("rules", reason!("genesis.rules", newest = NEWEST));
     }
     if let Some(consensus) = &genesis.consensus {
         check_consensus(consensus, &mut problems);
     }
     match &genesis.policy {
         Some(policy) => check_policy(policy, &mut problems),
-        None => problems.add("genesis.policy", "policy", "The policy is missing."),
+        None => problems.add("policy", reason!("genesis.policy")),
     }
     if problems.0.is_empty() {
         Ok(())
@@ -102,17 +98,14 @@ fn check_consensus(consensus: &Consensus, problems: &mut Problems) {
         ..
     } = consensus;
     if !["", "layered", "classic"].contains(&profile.as_str()) {
-        let message = "The profile is layered or classic.";
-        problems.add("genesis.profile", "consensus.profile", message);
+        problems.add("consensus.profile", reason!("genesis.profile"));
     }
     if !["", "received", "direct"].contains(&order.as_str()) {
-        let message = "The order is received or direct.";
-        problems.add("genesis.order", "consensus.order", message);
+        problems.add("consensus.order", reason!("genesis.order"));
     }
     // Consensus needs two ordinary steps between coin tosses to reach a decision.
     if *coin_frequency != 0 && !(3..=64).contains(coin_frequency) {
-        let message = "The coin is tossed every 3 to 64 steps.";
-        problems.add("genesis.coin", "consensus.coin_frequency", message);
+        problems.add("consensus.coin_frequency", reason!("genesis.coin"));
     }
 }
 
@@ -142,11 +135,9 @@ fn keys(genesis: &Genesis, problems: &mut Problems) {
 fn check_money(policy: &Policy, problems: &mut Problems) {
     let money = policy.money.clone().unwrap_or_default();
     if money.underpaid_bps_max > UNDERPAID_BPS_MAX {
-        let message = format!("At most {UNDERPAID_BPS_MAX} basis points may be missing.");
         problems.add(
-            "policy.underpaid",
             "policy.money.underpaid_bps_max",
-            message,
+            reason!("policy.underpaid", max = UNDERPAID_BPS_MAX),
         );
     }
     for (field, sats) in [
@@ -158,13 +149,11 @@ fn check_money(policy: &Policy, problems: &mut Problems) {
         ("zero_conf_hour_sats_max", money.zero_conf_hour_sats_max),
     ] {
         if sats.is_some_and(|sats| sats > SATS_MAX) {
-            let message = "That is more than there will ever be.";
-            problems.add("policy.sats", format!("policy.money.{field}"), message);
+            problems.add(format!("policy.money.{field}"), reason!("policy.sats"));
         }
     }
     if money.held_ms == Some(0) {
-        let message = "Must be more than 0.";
-        problems.add("policy.positive", "policy.money.held_ms", message);
+        problems.add("policy.money.held_ms", reason!("policy.positive"));
     }
 }
 
@@ -184,27 +173,23 @@ fn check_policy(policy: &Policy, problems: &mut Problems) {
         ("final_depth", policy.final_depth),
     ] {
         if value == 0 {
-            let message = "Must be more than 0.";
-            problems.add("policy.positive", format!("policy.{field}"), message);
+            problems.add(format!("policy.{field}"), reason!("policy.positive"));
         }
     }
     check_money(policy, problems);
     if policy.depths.is_empty() {
-        problems.add(
-            "policy.depths",
-            "policy.depths",
-            "At least one row is needed.",
-        );
+        problems.add("policy.depths", reason!("policy.depths/empty"));
     }
     for (index, rule) in policy.depths.iter().enumerate() {
         let at = format!("policy.depths[{index}]");
         if !(1..=policy.final_depth).contains(&rule.confirmations) {
-            let message = "Confirmations are 1 to the final depth.";
-            problems.add("policy.depths", format!("{at}.confirmations"), message);
+            problems.add(
+                format!("{at}.confirmations"),
+                reason!("policy.depths/confirmations"),
+            );
         }
         if index > 0 && policy.depths[index - 1].sats_max >= rule.sats_max {
-            let message = "Amounts must ascend.";
-            problems.add("policy.depths", format!("{at}.sats_max"), message);
+            problems.add(format!("{at}.sats_max"), reason!("policy.depths/order"));
         }
     }
 }

@@ -1,5 +1,6 @@
 //! Whether a decision can be carried out, and what it does.
 
+use dctrl_proto::refusal::Reason;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{
@@ -29,10 +30,10 @@ use crate::vending::{catalogue, programs};
 
 /// Refuses what could not be carried out now.
 pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal> {
-    let kind = decision.kind.as_ref().ok_or_else(|| {
-        let message = "What is to be decided is missing.";
-        invalid("decision.kind", "decision.kind", message)
-    })?;
+    let kind = decision
+        .kind
+        .as_ref()
+        .ok_or_else(|| invalid("decision.kind", reason!("decision.kind/missing")))?;
     match kind {
         Kind::Policy(policy) => {
             require_present(decision, decided::present(view.state).policy_since_height)?;
@@ -68,7 +69,7 @@ pub(super) fn check(view: &View<'_>, decision: &Decision) -> Result<(), Refusal>
         Kind::Resume(resume) => {
             let mut paused = view.decided.paused.iter();
             ensure(paused.any(|one| one.part == resume.part), || {
-                precond("federation.running", "That is not paused.")
+                precond(reason!("federation.running"))
             })
         }
     }
@@ -85,12 +86,7 @@ pub(super) fn require_proposer(
     };
     ensure(
         rights::has_while_active(state, proposed_by, &deploy.site_id, Permission::Manage),
-        || {
-            denied(
-                "site.permission",
-                "A program is proposed by somebody who manages its site.",
-            )
-        },
+        || denied(reason!("site.permission/program")),
     )
 }
 
@@ -171,20 +167,20 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by:
 /// Several faults as one refusal.
 pub(super) fn refuse_if_any(faults: Vec<Refusal>) -> Result<(), Refusal> {
     let mut faults = faults.into_iter();
-    let Some(mut first) = faults.next() else {
+    let Some(first) = faults.next() else {
         return Ok(());
     };
-    for other in faults {
-        first.message += &format!(" {}: {}", other.field, other.message);
-    }
-    Err(first)
+    let further = |other: Refusal| {
+        let field = other.field.clone();
+        reason!("part/further_fault", field, why = Reason::from(other))
+    };
+    Err(first.also(faults.map(further).collect()))
 }
 
 /// Refuses rules that were written over others than the present ones.
 fn require_present(decision: &Decision, since_height: u64) -> Result<(), Refusal> {
     ensure(decision.rules_since_height == since_height, || {
-        let message = "The rules have changed since this was written: propose it anew.";
-        aborted("decision.rules", message)
+        aborted(reason!("decision.rules"))
     })
 }
 
@@ -246,16 +242,12 @@ fn changed(state: &dyn StateRead, change: &MemberChange) -> Result<Member, Refus
         || (change.status() != MemberStatus::Unspecified
             && suspension::by(state, &member.id).is_some());
     ensure(confirms || before.as_ref() != Some(&member), || {
-        invalid(
-            "decision.kind",
-            "decision.kind.member",
-            "This would change nothing.",
-        )
+        invalid("decision.kind.member", reason!("decision.kind/no_change"))
     })?;
     let others = members::operators(state);
     let others = others.iter().any(|one| one.id != member.id);
     ensure(others || is_operator(&member), || {
-        precond("member.operator", "The last operator has to stay.")
+        precond(reason!("member.operator"))
     })?;
     Ok(member)
 }
@@ -269,11 +261,7 @@ fn recovered(state: &dyn StateRead, recovery: &KeyRecovery) -> Result<Member, Re
             .roles
             .iter()
             .any(|role| decides.contains(&role.as_str())),
-        || {
-            let message = "More than half of the operators decide on the key of an operator or \
-                       copayer: propose a change of the member.";
-            precond("decision.recovery", message)
-        },
+        || precond(reason!("decision.recovery")),
     )?;
     take_key(state, &mut member, &recovery.key)?;
     Ok(member)
@@ -285,7 +273,7 @@ fn take_key(state: &dyn StateRead, member: &mut Member, key: &[u8]) -> Result<()
     let own = Principal::Member(member.id.clone());
     let key_owner = Principal::find(state, key);
     ensure(key_owner.is_none_or(|key_owner| key_owner == own), || {
-        exists("member.key", "Somebody else holds this key.")
+        exists(reason!("member.key/taken"))
     })?;
     member.key = key.to_vec();
     member.keys.clear();

@@ -24,11 +24,7 @@ pub(super) fn check(view: &View<'_>, owner: &SiteOwner) -> Result<(), Refusal> {
     members::require(state, &owner.operator_id)?;
     let field = "decision.kind.site.machine_ids";
     ensure(owner.machine_ids.len() <= MOVED_MAX, || {
-        invalid(
-            "site.machines",
-            field,
-            format!("One decision moves {MOVED_MAX} machines at most."),
-        )
+        invalid(field, reason!("site.machines/count", max = MOVED_MAX))
     })?;
     for id in &owner.machine_ids {
         ids::id(field, id)?;
@@ -54,10 +50,7 @@ fn require_contracts_kept(view: &View<'_>, owner: &SiteOwner) -> Result<(), Refu
     let mut broken = left.chain(reach::signed_above(view, &owner.site_id));
     broken.find(decided::is_signed).map_or(Ok(()), |contract| {
         let (id, site_id) = (contract.id, contract.site_id);
-        let message = format!(
-            "That would break contract {id}. Hand over all of {site_id}, or end the contract first."
-        );
-        Err(precond("contract.signed", message))
+        Err(precond(reason!("contract.signed/handover", id, site_id)))
     })
 }
 

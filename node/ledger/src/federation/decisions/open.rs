@@ -40,7 +40,7 @@ pub(super) fn all(state: &dyn StateRead) -> Vec<OpenDecision> {
 /// NOTFOUND.
 pub(super) fn find(state: &dyn StateRead, id: &str) -> Result<OpenDecision, Refusal> {
     tables::read(state, &keys::decision(id))
-        .ok_or_else(|| not_found("decision.id", format!("No decision {id} is open.")))
+        .ok_or_else(|| not_found(reason!("decision.id/unknown", id)))
 }
 
 /// Refuses what is no decision's id.
@@ -49,8 +49,10 @@ pub(super) fn check_id(id: &str) -> Result<(), Refusal> {
         .bytes()
         .all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
     ensure(id.len() == ID_DIGITS && digits, || {
-        let message = format!("A decision's id has {ID_DIGITS} hexadecimal digits.");
-        invalid("decision.id", "decision_id", message)
+        invalid(
+            "decision_id",
+            reason!("decision.id/format", digits = ID_DIGITS),
+        )
     })
 }
 

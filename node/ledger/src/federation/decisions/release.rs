@@ -72,11 +72,9 @@ pub(super) fn check(view: &View<'_>, release: &MemberRelease) -> Result<(), Refu
         return Ok(());
     }
     ensure(!sites::is_within(state, home, site_id), || {
-        let message = format!("The new home has to be outside {site_id}.");
         invalid(
-            "release.home",
             "decision.kind.release.home_site_id",
-            message,
+            reason!("release.home", site_id),
         )
     })?;
     // A role that ends makes room for the one at the new home.

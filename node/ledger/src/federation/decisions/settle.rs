@@ -77,7 +77,10 @@ fn review(scope: &mut Scope<'_>, open: OpenDecision, operators: &mut Operators) 
             open::close(scope, open, ProposalState::Effective, "");
             *operators = Operators::of(scope);
         }
-        Err(refusal) => open::close(scope, open, ProposalState::Void, &refusal.message),
+        Err(refusal) => {
+            let detail = refusal.recorded(scope.protocol_version());
+            open::close(scope, open, ProposalState::Void, &detail);
+        }
     }
 }
 

@@ -46,41 +46,25 @@ fn after(view: &View<'_>, change: &WalletChange) -> FederationRules {
 pub(super) fn check(view: &View<'_>, change: &WalletChange) -> Result<(), Refusal> {
     let (now, at) = (view.genesis, "decision.kind.wallet");
     ensure(view.wallet_history().retired.len() < RETIRED_MAX, || {
-        exhausted(
-            "wallet.changes",
-            format!("The wallet can be changed {RETIRED_MAX} times."),
-        )
+        exhausted(reason!("wallet.changes", max = RETIRED_MAX))
     })?;
     ensure(!now.has_wallet() || change.network == now.network, || {
         invalid(
-            "wallet.network",
             format!("{at}.network"),
-            format!("The federation uses the network {}.", now.network),
+            reason!("wallet.network", network = now.network),
         )
     })?;
     ensure(change.descriptor != now.descriptor, || {
-        invalid(
-            "wallet.same",
-            format!("{at}.descriptor"),
-            "This is the current wallet.",
-        )
+        invalid(format!("{at}.descriptor"), reason!("wallet.same"))
     })?;
     ensure(
         !now.has_wallet() || now.payouts.iter().any(|it| !it.copayers.is_empty()),
-        || {
-            precond(
-                "wallet.copayers",
-                "The current wallet has no copayers, so nobody could sweep it. Decide its rules for payouts first.",
-            )
-        },
+        || precond(reason!("wallet.copayers")),
     )?;
-    let rules = change.payouts.as_ref().ok_or_else(|| {
-        invalid(
-            "payout.rules",
-            format!("{at}.payouts"),
-            "A wallet needs its rules for payouts.",
-        )
-    })?;
+    let rules = change
+        .payouts
+        .as_ref()
+        .ok_or_else(|| invalid(format!("{at}.payouts"), reason!("payout.rules/required")))?;
     let genesis = overruled(now.clone(), &after(view, change));
     address::network(&genesis)?;
     refuse_if_any(match address::check(&genesis) {
@@ -91,12 +75,7 @@ pub(super) fn check(view: &View<'_>, change: &WalletChange) -> Result<(), Refusa
         let member = members::require(view.state, &copayer.member_id)?;
         ensure(
             !member.key.is_empty() && suspension::may_act(view.state, &member),
-            || {
-                precond(
-                    "wallet.copayer",
-                    format!("{} cannot sign in, and so cannot be a copayer.", member.id),
-                )
-            },
+            || precond(reason!("wallet.copayer", id = member.id)),
         )?;
         foreign_members::require_ours(view.state, &member.id)?;
     }

@@ -1,6 +1,7 @@
 //! The decision on this side's half of a contract.
 
 use dctrl_consensus::Roster;
+use dctrl_proto::refusal::Reason;
 use dctrl_proto::v1::{
     Member, MemberId, MemberStatus, Partner, PartnerAgree, PartnerCard, Refusal,
 };
@@ -23,13 +24,9 @@ fn is_plain(host: &str) -> bool {
     (1..=ids::TEXT_BYTES_MAX).contains(&host.len()) && host.chars().all(plain)
 }
 
-fn require(holds: bool, field: &str, message: &str) -> Result<(), Refusal> {
+fn require(holds: bool, field: &str, reason: Reason) -> Result<(), Refusal> {
     ensure(holds, || {
-        invalid(
-            "partner.terms",
-            format!("decision.kind.partner.{field}"),
-            message,
-        )
+        invalid(format!("decision.kind.partner.{field}"), reason)
     })
 }
 
@@ -39,17 +36,17 @@ fn check_card(view: &View<'_>, card: &PartnerCard) -> Result<(), Refusal> {
     require(
         card.cluster != tables::meta(view.state).cluster,
         "card",
-        "This is the own card.",
+        reason!("partner.terms/own_card"),
     )?;
     require(
         card.network == view.genesis.network,
         "card.network",
-        "It is on another bitcoin network.",
+        reason!("partner.terms/network"),
     )?;
     require(
         Roster::decode(&card.roster).is_ok(),
         "card.roster",
-        "These are no nodes.",
+        reason!("partner.terms/nodes"),
     )?;
     let is_endpoint = |one: &String| {
         is_plain(one)
@@ -59,18 +56,14 @@ fn check_card(view: &View<'_>, card: &PartnerCard) -> Result<(), Refusal> {
     };
     let fit = (1..=ENDPOINTS_MAX).contains(&card.endpoints.len())
         && card.endpoints.iter().all(is_endpoint);
-    require(
-        fit,
-        "card.endpoints",
-        "There are 1 to 16 endpoints, such as node.example.org:17008.",
-    )?;
+    require(fit, "card.endpoints", reason!("partner.terms/endpoints"))?;
     let host = ["https://", "http://"]
         .iter()
         .find_map(|scheme| card.pages_url.strip_prefix(scheme));
     require(
         card.pages_url.is_empty() || host.is_some_and(is_plain),
         "card.pages_url",
-        "Pages are named like https://mate.example.org.",
+        reason!("partner.terms/pages"),
     )
 }
 
@@ -84,49 +77,40 @@ pub(crate) fn check(view: &View<'_>, agree: &PartnerAgree) -> Result<(), Refusal
     require(
         agree.id.len() <= ID_BYTES_MAX,
         "id",
-        "A partner's id has 16 characters at most.",
+        reason!("partner.terms/id"),
     )?;
     check_card(view, &card)?;
     require(
         terms.credit_sats_max <= SATS_MAX,
         "terms.credit_sats_max",
-        "That is more than there will ever be.",
+        reason!("partner.terms/amount"),
     )?;
     require(
         terms.deadline_s <= 3_600,
         "terms.deadline_s",
-        "An answer is waited for an hour at most.",
+        reason!("partner.terms/answer_time"),
     )?;
     require(
         (15_000..=2_592_000_000).contains(&terms.silence_ms()),
         "terms.silence_s",
-        "A silence is borne for 15 seconds to 30 days.",
+        reason!("partner.terms/silence"),
     )?;
     let known = all(view.state);
     if let Some(other) = known
         .iter()
         .find(|one| (one.id == agree.id) != (one.cluster() == card.cluster))
     {
-        return Err(precond(
-            "partner.identity",
-            format!(
-                "A federation has one id here, and an id one federation: see partner {}.",
-                other.id
-            ),
-        ));
+        return Err(precond(reason!("partner.identity", id = other.id)));
     }
     if find(view.state, &agree.id).is_ok() {
         return Ok(());
     }
     ensure(
         members::find(view.state, &agree.id.as_str().into()).is_none(),
-        || exists("member.id", "A member has this id: choose another one."),
+        || exists(reason!("member.id/invited")),
     )?;
     ensure(known.len() < PARTNERS_MAX, || {
-        exhausted(
-            "partner.count",
-            format!("A federation has {PARTNERS_MAX} partners at most."),
-        )
+        exhausted(reason!("partner.count", max = PARTNERS_MAX))
     })
 }
 

@@ -58,12 +58,7 @@ pub(crate) fn require_allowed(
     let may = state
         .get(&foreign_members::key(member_id))
         .is_none_or(|guest| !guest.is_empty() && action.is_open_to(Restricted::PartnerGuest));
-    ensure(may, || {
-        denied(
-            "guest.action",
-            "A guest buys and opens doors here. Do everything else at home.",
-        )
-    })
+    ensure(may, || denied(reason!("guest.action")))
 }
 
 /// The partner's latest report about a guest.

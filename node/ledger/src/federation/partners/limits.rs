@@ -43,10 +43,7 @@ pub(super) fn require_delivery(view: &View<'_>, partner: &Partner) -> Result<(),
         view.time_ms,
         Sats(1),
     );
-    ensure(has_room, || {
-        let message = "This partner has sent too many messages. Deliver the rest in the next hour.";
-        exhausted("partner.busy", message)
-    })
+    ensure(has_room, || exhausted(reason!("partner.busy")))
 }
 
 /// Counts a delivery's messages. One without any counts as one.
@@ -77,15 +74,12 @@ pub(super) fn require_visit(
     member_id: &MemberId,
 ) -> Result<(), Refusal> {
     ensure(visits_of(member_id).allows(view), || {
-        let message = format!("You can begin {VISITS_PER_DAY} visits a day. Try again tomorrow.");
-        exhausted("visit.count", message)
+        exhausted(reason!("visit.count", max = VISITS_PER_DAY))
     })?;
     let has_room =
         visitors(view.state, partner_id, member_id).is_none_or(|(_, count)| count < VISITORS_MAX);
     ensure(has_room || !responsibility::is_enforced(view), || {
-        let message = "Your operator's members have used all their places at this partner. Ask \
-                       the partner for an account of your own.";
-        exhausted("visit.quota", message)
+        exhausted(reason!("visit.quota"))
     })
 }
 

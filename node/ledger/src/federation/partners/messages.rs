@@ -25,13 +25,7 @@ pub(super) fn waiting(partner: &Partner) -> u64 {
 
 pub(super) fn require_room(partner: &Partner) -> Result<(), Refusal> {
     ensure(waiting(partner) < WAITING_MAX, || {
-        unavailable(
-            "partner.silent",
-            format!(
-                "{} has not been reached for long. Try again when it has.",
-                partner.id
-            ),
-        )
+        unavailable(reason!("partner.silent", partner_id = partner.id))
     })
 }
 

@@ -18,11 +18,8 @@ pub(crate) struct Proven {
     pub(super) said: Option<(Dispatch, BlockHeader)>,
 }
 
-fn forged(why: impl ToString) -> Refusal {
-    unauth(
-        "origin.proof",
-        format!("The origin has not signed this: {}.", why.to_string()),
-    )
+fn unproven(detail: impl std::fmt::Display) -> Refusal {
+    unauth(reason!("origin.proof/invalid", detail))
 }
 
 pub(super) fn roster(partner: &Partner) -> Roster {
@@ -38,14 +35,14 @@ pub(super) fn advance(
 ) -> Result<bool, Refusal> {
     let known = chain.newest().number;
     for step in steps {
-        let step = RosterStep::decode(step).map_err(forged)?;
+        let step = RosterStep::decode(step).map_err(unproven)?;
         if Some(step.next.number) == chain.newest().number.checked_add(1) {
             ensure(step.certificate.header.index > partner.roster_after, || {
-                forged("the step is too early")
+                unauth(reason!("origin.proof/early_step"))
             })?;
             chain
                 .advance(&step.certificate, step.next)
-                .map_err(forged)?;
+                .map_err(unproven)?;
             partner.roster_after = chain.newest_after();
         }
     }
@@ -61,21 +58,16 @@ fn said(
     proof: &RowProof,
     protocol_version: u32,
 ) -> Result<(Dispatch, BlockHeader), Refusal> {
-    let certificate = Certificate::decode(&proof.certificate).map_err(forged)?;
-    chain.verify_newest(&certificate).map_err(forged)?;
+    let certificate = Certificate::decode(&proof.certificate).map_err(unproven)?;
+    chain.verify_newest(&certificate).map_err(unproven)?;
     let holds = proof.present && proof.state_digest() == Some(certificate.header.state_digest.0);
-    ensure(holds, || forged("it is not in its state"))?;
+    ensure(holds, || unauth(reason!("origin.proof/not_in_state")))?;
     let dispatch: Dispatch =
-        wire::decode("Dispatch", &proof.value, protocol_version).map_err(forged)?;
+        wire::decode("Dispatch", &proof.value, protocol_version).map_err(unproven)?;
     let is_ours = proof.key == dispatch_key(own)
         && dispatch.destination == own
         && consensus::cluster(&dispatch.origin) == chain.cluster();
-    ensure(is_ours, || {
-        unauth(
-            "origin.destination",
-            "This is meant for another federation.",
-        )
-    })?;
+    ensure(is_ours, || unauth(reason!("origin.destination")))?;
     Ok((dispatch, certificate.header))
 }
 
@@ -84,7 +76,7 @@ pub(super) fn find(state: &dyn StateRead, origin: &[u8]) -> Result<Partner, Refu
     let found = super::all(state)
         .into_iter()
         .find(|one| one.cluster() == origin);
-    found.ok_or_else(|| not_found("origin", "This federation has no contract with that one."))
+    found.ok_or_else(|| not_found(reason!("origin")))
 }
 
 pub(super) fn prove(
@@ -98,7 +90,7 @@ pub(super) fn prove(
     let proof = deliver
         .proof
         .as_ref()
-        .ok_or_else(|| forged("there is no proof"));
+        .ok_or_else(|| unauth(reason!("origin.proof/missing")));
     let said = proof.and_then(|proof| {
         said(
             &chain,
@@ -118,7 +110,7 @@ pub(super) fn prove(
         let is_news = has_letter || dispatch.read.min(partner.written) > partner.acknowledged;
         let catching_up = super::catch_up::has_news(state, &partner, &dispatch, &header);
         ensure(catching_up.unwrap_or(is_news), || {
-            unauth("origin.replay", "This was delivered before.")
+            unauth(reason!("origin.replay"))
         })?;
         Ok((dispatch, header))
     });

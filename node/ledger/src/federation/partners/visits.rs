@@ -133,10 +133,7 @@ pub(crate) fn require_home(state: &dyn StateRead, member_id: &MemberId) -> Resul
     super::all(state).iter().try_for_each(|partner| {
         let reported = find(state, &partner.id, member_id).and_then(|visit| visit.told);
         ensure(reported.is_none_or(|reported| reported.ended), || {
-            precond(
-                "member.visit",
-                format!("End your visit at {} first.", partner.id),
-            )
+            precond(reason!("member.visit", partner_id = partner.id))
         })
     })
 }

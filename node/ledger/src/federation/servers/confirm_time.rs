@@ -24,10 +24,7 @@ impl Action for ClockConfirm {
 
     fn guard(&self, view: &View<'_>, _: &Caller) -> Result<(), Refusal> {
         ensure(nodes::present(view.state).nodes.len() == 1, || {
-            precond(
-                "clock.voters",
-                "Several servers vote, and they check each other's clocks.",
-            )
+            precond(reason!("clock.voters"))
         })
     }
 

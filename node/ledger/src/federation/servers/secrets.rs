@@ -51,13 +51,7 @@ impl Action for SecretsShare {
         let fits = self.sealed.len() <= SEALED_BYTES_MAX
             && self.digest.len() <= 32
             && self.wraps.len() <= 32;
-        ensure(fits, || {
-            invalid(
-                "secrets.size",
-                "sealed",
-                "A server can share up to 8 KiB of secrets with up to 32 others.",
-            )
-        })
+        ensure(fits, || invalid("sealed", reason!("secrets.size")))
     }
 
     // The node could tell anybody its secrets, so the ledger does not check whom it has chosen.

@@ -62,10 +62,7 @@ impl DailyQuota {
             .0
             .iter()
             .all(|(key, max)| today(state, key, time_ms).rows < *max);
-        ensure(has_room, || {
-            let message = "The side chain takes no more of these today. Report less often.";
-            exhausted("chain.quota", message)
-        })
+        ensure(has_room, || exhausted(reason!("chain.quota")))
     }
 
     pub(super) fn count(self, state: &mut Overlay<'_>, time_ms: u64, rows: usize) {

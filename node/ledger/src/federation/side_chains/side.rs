@@ -65,7 +65,7 @@ fn check_reading(reading: &SideReading, time_ms: u64) -> Result<(), Refusal> {
     ids::id("readings.sensor", &reading.sensor)?;
     ids::text("readings.words", &reading.words)?;
     ensure(reading.time_ms <= time_ms + LIFE_MS, || {
-        invalid("chain.time", "readings.time_ms", "This time has not come.")
+        invalid("readings.time_ms", reason!("chain.time"))
     })
 }
 
@@ -75,27 +75,16 @@ fn read(
     time_ms: u64,
     signed: &SignedAction,
 ) -> Result<Said, Refusal> {
-    let unfit = || {
-        invalid(
-            "chain.body",
-            "signed.body",
-            "This is nothing that the chain takes.",
-        )
-    };
+    let unfit = || invalid("signed.body", reason!("chain.body"));
     let body = ActionBody::decode(signed.body.as_slice()).map_err(|_| unfit())?;
     let is_genuine = body.cluster == chain.id
         && signatures::holds(&signed.key, &signing_bytes(&signed.body), &signed.signature);
     ensure(is_genuine, || {
-        unauth("action.signature", "This is not signed for this chain.")
+        unauth(reason!("action.signature/side_chain"))
     })?;
     ensure(
         (time_ms..=time_ms + 2 * LIFE_MS).contains(&body.expires_at_ms),
-        || {
-            precond(
-                "action.expired",
-                "It was signed too long ago, or by a wrong clock.",
-            )
-        },
+        || precond(reason!("action.expired/clock")),
     )?;
     if body.name == MACHINE {
         let SideMachine { machine_id, key } =
@@ -123,12 +112,7 @@ fn read(
         .filter(|one: &Vote| one.key == signed.key)
         .count();
     let needed = Federation::of(chain.nodes.iter().map(|one| one.seat).collect()).one_honest();
-    ensure(votes >= needed, || {
-        denied(
-            "chain.machine",
-            "The chain does not know this machine by this key.",
-        )
-    })?;
+    ensure(votes >= needed, || denied(reason!("chain.machine/key")))?;
     let is_new = |one| is_news(state, &said.machine_id, one, time_ms);
     if said.readings.iter().any(is_new) {
         DailyQuota::readings(chain, &said.machine_id).require(state, time_ms)?;
@@ -147,7 +131,7 @@ pub fn has(
     signed: &SignedAction,
 ) -> Result<bool, Refusal> {
     let Said::Readings(said) = read(chain, state, now_ms, signed)? else {
-        return Err(denied("chain.machine", "Only readings are handed in."));
+        return Err(denied(reason!("chain.machine/not_a_reading")));
     };
     Ok(said
         .readings

@@ -1,5 +1,6 @@
 //! What a manifest may say. Whether a node runs it is up to that node.
 
+use dctrl_proto::refusal::Reason;
 use dctrl_proto::v1::manifest::Cage;
 use dctrl_proto::v1::{Container, Manifest, Refusal};
 use prost::Message;
@@ -9,27 +10,25 @@ use crate::core::refuse::{ensure, invalid};
 
 const BYTES_MAX: usize = 4_096;
 
-fn require(holds: bool, field: &str, message: &str) -> Result<(), Refusal> {
-    ensure(holds, || {
-        invalid("release.manifest", format!("manifest.{field}"), message)
-    })
+fn require(holds: bool, field: &str, reason: Reason) -> Result<(), Refusal> {
+    ensure(holds, || invalid(format!("manifest.{field}"), reason))
 }
 
 pub(super) fn check(manifest: &Manifest) -> Result<(), Refusal> {
     require(
         manifest.encoded_len() <= BYTES_MAX,
         "cage",
-        "A manifest has 4 KiB at most.",
+        reason!("release.manifest/size"),
     )?;
     require(
         (8..=16_384).contains(&manifest.memory_mib),
         "memory_mib",
-        "It gets 8 to 16384 MiB of memory.",
+        reason!("release.manifest/memory"),
     )?;
     require(
         (1..=1_600).contains(&manifest.cpu_percent),
         "cpu_percent",
-        "It gets 1 to 1600 % of a core.",
+        reason!("release.manifest/processor"),
     )?;
     match &manifest.cage {
         Some(Cage::Container(container)) => check_container(container),
@@ -38,7 +37,7 @@ pub(super) fn check(manifest: &Manifest) -> Result<(), Refusal> {
             ids::bytes32("manifest.initrd", &machine.initrd)?;
             ids::text("manifest.arguments", &machine.arguments)
         }
-        None => require(false, "cage", "It is a container or a micro_vm."),
+        None => require(false, "cage", reason!("release.manifest/kind")),
     }
 }
 
@@ -59,30 +58,26 @@ fn check_container(it: &Container) -> Result<(), Refusal> {
                     .bytes()
                     .all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'))
         });
-    require(
-        is_pinned,
-        "image",
-        "An image is named with its digest: NAME@sha256:…",
-    )?;
+    require(is_pinned, "image", reason!("release.manifest/image"))?;
     require(
         !it.command
             .iter()
             .chain(&it.environment)
             .any(|one| one.contains('\0')),
         "command",
-        "It has a zero byte.",
+        reason!("release.manifest/zero_byte"),
     )?;
     require(
         it.environment
             .iter()
             .all(|one| one.find('=').is_some_and(|at| at > 0)),
         "environment",
-        "A variable is NAME=VALUE.",
+        reason!("release.manifest/variable"),
     )?;
     require(
         it.port <= u16::MAX.into(),
         "port",
-        "A port is 65535 at most.",
+        reason!("release.manifest/port"),
     )?;
     let is_path = it.port > 0
         && it.health_path.starts_with('/')
@@ -90,6 +85,6 @@ fn check_container(it: &Container) -> Result<(), Refusal> {
     require(
         is_path || it.health_path.is_empty(),
         "health_path",
-        "It begins with /, has no blanks, and needs a port.",
+        reason!("release.manifest/health_check"),
     )
 }

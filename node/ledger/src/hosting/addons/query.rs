@@ -52,7 +52,7 @@ pub fn build_log(
         release.filter(|it| visibility::shows(state, reader, || releases::record(it.clone())));
     Ok(releases::log(
         state,
-        &release.ok_or_else(|| not_found("release", "There is no such release for you."))?,
+        &release.ok_or_else(|| not_found(reason!("release/unknown")))?,
     ))
 }
 

@@ -29,7 +29,7 @@ fn check_ids(site_id: &str, id: &str) -> Result<(), Refusal> {
 }
 
 fn unknown() -> Refusal {
-    not_found("api_key", "This site has no such API key.")
+    not_found(reason!("api_key"))
 }
 
 fn check_rights(topics: &[String], fields: &[String]) -> Result<(), Refusal> {
@@ -37,17 +37,17 @@ fn check_rights(topics: &[String], fields: &[String]) -> Result<(), Refusal> {
     let are_offered = topics.iter().all(|one| api_key::is_offered(one));
     ensure(are_offered && !topics.is_empty(), || {
         let all = Vec::from_iter(api_key::topics()).join(", ");
-        let message = format!("Choose one or more of these topics: {all}.");
-        invalid("api_key.topics", "topics", message)
+        invalid("topics", reason!("api_key.topics", all))
     })?;
     let are_known = fields.iter().all(|one| PERSONAL_FIELDS.contains(&&**one));
     ensure(are_known && fields.len() <= PERSONAL_FIELDS.len(), || {
-        let message = format!("The personal fields are: {}.", PERSONAL_FIELDS.join(", "));
-        invalid("api_key.fields", "personal_fields", message)
+        invalid(
+            "personal_fields",
+            reason!("api_key.fields", known = PERSONAL_FIELDS.join(", ")),
+        )
     })?;
     ensure(fields.is_empty() || fits_any(topics, "membership"), || {
-        let message = "To read personal details, the key also needs the topic `membership`.";
-        invalid("api_key.membership", "topics", message)
+        invalid("topics", reason!("api_key.membership"))
     })
 }
 
@@ -58,8 +58,7 @@ impl Action for ApiKeyCreate {
     fn check(&self) -> Result<(), Refusal> {
         check_ids(&self.site_id, &self.id)?;
         ensure(self.more_site_ids.len() < SITES_MAX, || {
-            let message = format!("An API key can name {SITES_MAX} sites at most.");
-            invalid("api_key.sites", "more_site_ids", message)
+            invalid("more_site_ids", reason!("api_key.sites", max = SITES_MAX))
         })?;
         for site_id in &self.more_site_ids {
             ids::id("more_site_ids", site_id)?;
@@ -78,23 +77,22 @@ impl Action for ApiKeyCreate {
         caller.require_full()?;
         limits::require_unfrozen(view, caller)?;
         ensure(find(state, &row(&self.site_id, &self.id)).is_none(), || {
-            let message = "There is an API key with this name. Revoke it, or choose another name.";
-            exists("api_key.id", message)
+            exists(reason!("api_key.id"))
         })?;
         let is_new = |bytes| !BY_CREDENTIAL.has(state, &hex::encode(bytes));
         let (digest, curve_key) = (&self.token_digest, &self.curve_key);
         ensure(
             digest != curve_key && is_new(digest) && is_new(curve_key),
-            || exists("api_key.secret", "Each API key needs secrets of its own."),
+            || exists(reason!("api_key.secret")),
         )?;
         ensure(!(1..=view.time_ms).contains(&self.expires_at_ms), || {
-            precond("api_key.expiry", "The key has to expire in the future.")
+            precond(reason!("api_key.expiry"))
         })?;
         QUOTA.require(view, &responsibility::for_site(state, &self.site_id))?;
         let roster = nodes::present(state);
         let node = roster.all().map(nodes::row).find(|it| it.name == self.node);
         node.map(|it| it.key.clone())
-            .ok_or_else(|| not_found("api_key.node", "The federation has no such node."))
+            .ok_or_else(|| not_found(reason!("api_key.node")))
     }
 
     fn execute(mut self, node_key: Vec<u8>, scope: &mut Scope<'_>, caller: &Caller) -> String {
@@ -164,7 +162,7 @@ impl Action for ApiKeyReport {
         let key = find(view.state, &row(&self.site_id, &self.id)).ok_or_else(unknown)?;
         ensure(
             reported_ms(view.state, &key) + REPORT_EVERY_MS <= view.time_ms,
-            || precond("api_key.reported", "A use was reported in the last hour."),
+            || precond(reason!("api_key.reported")),
         )
     }
 

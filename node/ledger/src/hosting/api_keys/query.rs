@@ -38,10 +38,7 @@ fn with_credential(state: &dyn StateRead, bytes: &[u8]) -> Option<ApiKey> {
 }
 
 fn revoked() -> Refusal {
-    unauth(
-        "api_key.unknown",
-        "This API key does not exist, or was revoked.",
-    )
+    unauth(reason!("api_key.unknown"))
 }
 
 fn require_valid(state: &dyn StateRead, key: &ApiKey, now_ms: u64) -> Result<(), Refusal> {
@@ -49,7 +46,7 @@ fn require_valid(state: &dyn StateRead, key: &ApiKey, now_ms: u64) -> Result<(),
     ensure(!key.site_ids().any(has_ended), revoked)?;
     ensure(
         !key.has_expired(now_ms.max(tables::meta(state).time_ms)),
-        || unauth("api_key.expired", "This API key has expired."),
+        || unauth(reason!("api_key.expired")),
     )
 }
 
@@ -67,8 +64,7 @@ pub fn api_key_of_token(
     let key = found.ok_or_else(revoked)?;
     require_valid(state, &key, now_ms)?;
     ensure(key.node_key == node_key, || {
-        let message = format!("This token works only at the node {}.", key.node);
-        unauth("token.node", message)
+        unauth(reason!("token.node", node = key.node))
     })?;
     note_use(state, &key, now_ms);
     Ok(key)
@@ -98,10 +94,7 @@ pub fn require_api_key_machine(
     let machine = machine_records::find(state, &id.into());
     ensure(
         machine.is_ok_and(|it| visibility::reaches(state, key, &it.site)),
-        || {
-            let message = format!("The sites of this API key have no machine {id}.");
-            denied("api_key.site", message)
-        },
+        || denied(reason!("api_key.site/machine", id)),
     )
 }
 
@@ -170,12 +163,7 @@ pub fn api_keys(
     audience::require_known(reader)?;
     let manages = |id| rights::has(state, id, site_id, Permission::Manage);
     let may_list = *reader == Reader::Officer || matches!(reader, Reader::Staff(id) if manages(id));
-    ensure(may_list, || {
-        denied(
-            "reader.role",
-            "Only those who manage a site see its API keys.",
-        )
-    })?;
+    ensure(may_list, || denied(reason!("reader.role/api_keys")))?;
     let mut keys: Vec<ApiKey> = BY_SITE.rows(state, site_id);
     for key in &mut keys {
         let here = with_uses(state, |uses| uses.0.get(&key.curve_key).copied());

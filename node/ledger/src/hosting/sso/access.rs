@@ -55,14 +55,12 @@ pub(super) fn of_member(
 ) -> Result<SsoAccess, Refusal> {
     let (site_id, settings) = (&app.site_id, app.settings());
     ensure(!app.removed && is_member(state, site_id, id), || {
-        let message = "Only the club's current members can sign in to this application.";
-        denied("sso.member", message)
+        denied(reason!("sso.member"))
     })?;
     let is_locked =
         || club_records::membership(state, id).is_ok_and(|it| it.standing() == Standing::Locked);
     ensure(!(settings.excludes_arrears && is_locked()), || {
-        let message = "Your dues are unpaid. Once you have paid them, you can sign in again.";
-        denied("sso.arrears", message)
+        denied(reason!("sso.arrears"))
     })?;
     let mut access = SsoAccess {
         groups: groups::of(state, id, site_id),
@@ -72,8 +70,7 @@ pub(super) fn of_member(
         access.groups.insert(0, "member".to_owned());
     }
     ensure(access.is_chosen(&settings, id), || {
-        let message = "The club has not opened this application to you. Ask the board.";
-        denied("sso.not_chosen", message)
+        denied(reason!("sso.not_chosen"))
     })?;
     Ok(access)
 }
@@ -99,27 +96,18 @@ pub(super) fn of_session(
         && members::all_keys(&member).any(|it| it == key)
         && !(has_expired || tokens::is_revoked(state, key, &session.password_session_id))
         && !limits::freeze(view, id).is_some_and(|it| it.stops(key));
-    ensure(is_signed_in, || {
-        let message = "This device is signed out or frozen, so it cannot sign in to applications.";
-        unauth("sso.device", message)
-    })?;
+    ensure(is_signed_in, || unauth(reason!("sso.device")))?;
     // Any of the staff could otherwise read a member's files at the application.
     let mut keys = member.keys.iter();
     ensure(
         !keys.any(|it| it.key == *key && it.origin() == KeyOrigin::Staff),
-        || {
-            let message = "Staff have signed in this device, which is not enough for applications. \
-                           Sign out, and sign in with an email link, a passkey or a password.";
-            denied("sso.staff_device", message)
-        },
+        || denied(reason!("sso.staff_device")),
     )?;
     if !reader::holds_office(state, &member, key) {
         (access.groups).retain(|it| !(groups::is_role(it) && is_admin_role(it)));
     }
     ensure(access.is_chosen(&app.settings(), id), || {
-        let message = "This application is for your admin role, which this device cannot use. \
-                       Sign in with a passkey or a password.";
-        denied("sso.admin_role", message)
+        denied(reason!("sso.admin_role"))
     })?;
     Ok(access)
 }

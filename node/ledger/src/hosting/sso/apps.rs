@@ -26,26 +26,19 @@ fn check_settings(it: &SsoSettings) -> Result<(), Refusal> {
         ("settings.logout_urls", &it.logout_urls, 0),
     ] {
         ensure((count_min..=URLS_MAX).contains(&urls.len()), || {
-            let message = "Enter one to ten redirect addresses, and up to ten for after a logout.";
-            invalid("sso.url_count", field, message)
+            invalid(field, reason!("sso.url_count"))
         })?;
         ensure(urls.iter().all(|url| is_safe_redirect(url)), || {
-            let message =
-                "Enter each address in full, beginning with https://, and without * or #.";
-            invalid("sso.url", field, message)
+            invalid(field, reason!("sso.url"))
         })?;
     }
     ensure(
         it.back_channel_url.is_empty() || check_url(&it.back_channel_url).is_ok(),
-        || {
-            let message = "Enter the back-channel logout address in full, beginning with https://.";
-            invalid("sso.back_channel", "settings.back_channel_url", message)
-        },
+        || invalid("settings.back_channel_url", reason!("sso.back_channel")),
     )?;
     let counts = [it.groups.len(), it.training_ids.len(), it.member_ids.len()];
     ensure(counts.iter().all(|count| *count <= CHOSEN_MAX), || {
-        let message = "Choose up to 100 groups, trainings and members each. For more, use a group.";
-        invalid("sso.chosen_count", "settings", message)
+        invalid("settings", reason!("sso.chosen_count"))
     })?;
     (it.groups.iter()).try_for_each(|id| ids::id("settings.groups", id))?;
     (it.training_ids.iter()).try_for_each(|id| ids::id("settings.training_ids", id))?;
@@ -78,9 +71,7 @@ impl Action for SsoAppSet {
             return require_app(state, site_id, &self.app_id);
         }
         let others = state.scan(&app_key(site_id, ""), None, APPS_MAX);
-        ensure(others.len() < APPS_MAX, || {
-            exhausted("sso.count", "A club can have 20 applications at most.")
-        })?;
+        ensure(others.len() < APPS_MAX, || exhausted(reason!("sso.count")))?;
         let id = ids::fresh('a', caller);
         ids::require_free(state.get(&app_key(site_id, &id)).is_none())?;
         Ok(SsoApp {

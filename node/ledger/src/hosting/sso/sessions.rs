@@ -31,7 +31,7 @@ fn require_provider(view: &View<'_>, caller: &Caller, site_id: &SiteId) -> Resul
 }
 
 fn no_consent() -> Refusal {
-    not_found("sso.consent", "There is no consent to this application.")
+    not_found(reason!("sso.consent"))
 }
 
 impl Action for SsoIssue {
@@ -51,10 +51,7 @@ impl Action for SsoIssue {
             .filter(|it| session.scopes.iter().any(|one| one == *it));
         ensure(
             !session.scopes.is_empty() && known.count() == session.scopes.len(),
-            || {
-                let message = "Name each of openid, profile, email and groups at most once.";
-                invalid("sso.scopes", "session.scopes", message)
-            },
+            || invalid("session.scopes", reason!("sso.scopes")),
         )
     }
 
@@ -74,8 +71,7 @@ impl Action for SsoIssue {
         } else {
             let before = consent.session(&session.id);
             let before = before.filter(|it| it.refresh_digest == self.used_digest);
-            let before = before
-                .ok_or_else(|| aborted("sso.refresh_token", "This refresh token has been used."))?;
+            let before = before.ok_or_else(|| aborted(reason!("sso.refresh_token")))?;
             session = SsoSession {
                 refresh_digest: session.refresh_digest,
                 ..before.clone()
@@ -113,7 +109,7 @@ impl Action for SsoEnd {
     fn check(&self) -> Result<(), Refusal> {
         check_ids(&self.site_id, &self.app_id, &self.member_id)?;
         ensure(self.session_ids.len() <= SESSIONS_MAX, || {
-            invalid("sso.sessions", "session_ids", "Name ten sessions at most.")
+            invalid("session_ids", reason!("sso.sessions"))
         })
     }
 
@@ -174,9 +170,7 @@ impl Action for SsoConfirm {
         require_provider(view, caller, &site_id)?;
         let present = address_digest(&site_id, &persons::person(view.state, &self.member_id));
         ensure(present.as_ref() == Some(&self.address_digest), || {
-            let message =
-                "Your email address has changed since that link was sent. Ask for a new one.";
-            precond("sso.address", message)
+            precond(reason!("sso.address"))
         })
     }
 

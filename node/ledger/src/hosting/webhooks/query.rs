@@ -24,10 +24,7 @@ pub fn webhooks(
     audience::require_known(reader)?;
     let manages = matches!(reader, Reader::Staff(id) if rights::has(state, id, &asked.site_id, Permission::Manage));
     ensure(manages || *reader == Reader::Officer, || {
-        denied(
-            "reader.role",
-            "Webhooks are shown to who manages their site.",
-        )
+        denied(reason!("reader.role/webhooks"))
     })?;
     let mut webhooks = super::at(state, &asked.site_id);
     for hook in &mut webhooks {

@@ -52,7 +52,5 @@ pub(super) fn require_unbanned(
             club_records::present_or_former(view.state, id, &site.id)
                 .is_some_and(|one| one.standing() == Standing::Banned)
         });
-    ensure(!is_banned, || {
-        denied("membership.banned", "This club has banned you.")
-    })
+    ensure(!is_banned, || denied(reason!("membership.banned")))
 }

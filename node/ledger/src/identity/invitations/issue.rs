@@ -27,13 +27,7 @@ pub(super) fn check(invitation: &Invitation) -> Result<(), Refusal> {
     people::check_roles("invitation.roles", &invitation.roles)?;
     ensure(
         invitation.site_id.is_empty() == invitation.roles.is_empty(),
-        || {
-            invalid(
-                "invitation.roles",
-                "invitation.roles",
-                "Name a site and roles there, or neither.",
-            )
-        },
+        || invalid("invitation.roles", reason!("invitation.roles")),
     )?;
     let most = if invitation.member_id.is_empty() {
         USES_MAX
@@ -41,8 +35,10 @@ pub(super) fn check(invitation: &Invitation) -> Result<(), Refusal> {
         1
     };
     ensure((1..=most).contains(&invitation.uses), || {
-        let message = format!("It is for 1 to {USES_MAX} people, and for one if it names them.");
-        invalid("invitation.uses", "invitation.uses", message)
+        invalid(
+            "invitation.uses",
+            reason!("invitation.uses", max = USES_MAX),
+        )
     })
 }
 
@@ -50,16 +46,11 @@ pub(super) fn check(invitation: &Invitation) -> Result<(), Refusal> {
 pub(crate) fn require_new(view: &View<'_>, invitation: &Invitation) -> Result<(), Refusal> {
     let ahead_ms = invitation.expires_at_ms.saturating_sub(view.time_ms);
     ensure((1..=AHEAD_MS_MAX).contains(&ahead_ms), || {
-        precond(
-            "invitation.expiry",
-            "An invitation ends later than now, and within a year.",
-        )
+        precond(reason!("invitation.expiry"))
     })?;
     let is_free = Principal::find(view.state, &invitation.key).is_none()
         && invitations::find(view.state, &invitation_id(&invitation.key)).is_err();
-    ensure(is_free, || {
-        exists("invitation.key", "This code is in use already.")
-    })?;
+    ensure(is_free, || exists(reason!("invitation.key")))?;
     let who = Principal::Invitation(invitation_id(&invitation.key));
     former_keys::require_own(view, &invitation.key, &who)
 }
@@ -70,8 +61,7 @@ pub(crate) fn check_decided(view: &View<'_>, invitation: &Invitation) -> Result<
     let fits =
         invitation.operator && !invitation.member_id.is_empty() && invitation.site_id.is_empty();
     ensure(fits, || {
-        let message = "A decision invites one operator, by their id and to no site.";
-        invalid("invitation.operator", "decision.kind.invitation", message)
+        invalid("decision.kind.invitation", reason!("invitation.operator"))
     })?;
     require_new(view, invitation)
 }
@@ -128,15 +118,15 @@ pub fn open_invitation(
     let issued = invitations::find(state, &invitation_id(key))?;
     let invitation = issued.invitation.filter(|one| one.key == key);
     let invitation = invitation.ok_or_else(invitations::unknown)?;
-    let ended = |rule, how| precond(rule, format!("This invitation {how}: ask for a new one."));
+
     ensure(!issued.cancelled, || {
-        ended("invitation.cancelled", "was taken back")
+        precond(reason!("invitation.cancelled"))
     })?;
     ensure(issued.used < invitation.uses, || {
-        ended("invitation.used", "has been used")
+        precond(reason!("invitation.used"))
     })?;
     ensure(time_ms < invitation.expires_at_ms, || {
-        ended("invitation.expired", "has expired")
+        precond(reason!("invitation.expired"))
     })?;
     // Who has lost a right cannot come back by an invitation that they made before.
     let stands =
@@ -147,11 +137,6 @@ pub fn open_invitation(
                     && rights::has(state, &by.id, &invitation.site_id, permission(&invitation))
             }
         });
-    ensure(stands, || {
-        denied(
-            "invitation.maker",
-            "Who made this invitation may not invite any more.",
-        )
-    })?;
+    ensure(stands, || denied(reason!("invitation.maker")))?;
     Ok(invitation)
 }

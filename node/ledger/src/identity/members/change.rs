@@ -83,10 +83,7 @@ impl Update {
         if wanted.status != member.status {
             rest.status = wanted.status;
         }
-        let refusal = || {
-            let message = "More than half of the operators decide this. Ask one to propose it.";
-            denied("member.together", message)
-        };
+        let refusal = || denied(reason!("member.together/propose"));
         if rest == MemberChange::default() {
             ensure(member == wanted, refusal)?;
             let proposal = None;

@@ -26,15 +26,14 @@ pub(crate) fn all_keys(member: &Member) -> impl Iterator<Item = &Vec<u8>> {
 pub(crate) fn require_room(member: &Member) -> Result<(), Refusal> {
     let everyday = member.keys.iter().filter(|one| one.is_everyday()).count();
     ensure(all_keys(member).count() - everyday < KEYS_MAX, || {
-        let message = format!("You have {KEYS_MAX} keys: revoke one first.");
-        exhausted("key.count", message)
+        exhausted(reason!("key.count", max = KEYS_MAX))
     })
 }
 
 /// Checks that nobody owns this key yet.
 pub(crate) fn require_unheld(state: &dyn StateRead, key: &[u8]) -> Result<(), Refusal> {
     ensure(Principal::find(state, key).is_none(), || {
-        exists("key.held", "Somebody holds this key already.")
+        exists(reason!("key.held"))
     })
 }
 

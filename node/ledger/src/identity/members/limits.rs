@@ -46,11 +46,7 @@ impl PerDay {
 /// Refuses while somebody is about to get the tab by another key.
 pub(crate) fn require_undisputed(view: &View<'_>, member: &MemberId) -> Result<(), Refusal> {
     let recovering = view.state.get(&keys::recovering(member)).is_some();
-    ensure(!recovering, || {
-        let message = "Your key is about to be replaced, so nothing leaves your tab. \
-                       If you have not asked for it, object with decision.withdraw.";
-        denied("member.recovery", message)
-    })
+    ensure(!recovering, || denied(reason!("member.recovery")))
 }
 
 /// The member's freeze, if one is in force.
@@ -64,10 +60,7 @@ pub(crate) fn freeze(view: &View<'_>, member_id: &MemberId) -> Option<SpendingFr
 pub(crate) fn require_unfrozen(view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
     let freeze = caller.member.as_ref().and_then(|it| freeze(view, &it.id));
     ensure(freeze.is_none_or(|it| !it.stops(&caller.key)), || {
-        denied(
-            "member.frozen",
-            "Another of your devices has frozen this one. Unfreeze it there, or see your home page.",
-        )
+        denied(reason!("member.frozen"))
     })
 }
 
@@ -90,18 +83,12 @@ pub(crate) fn require(view: &View<'_>, caller: &Caller, sats: Sats) -> Result<()
         let most = members::sign_in_state(view.state, caller.member_id()?).day_limit();
         return ensure(
             cap(most).allows(view.state, &spent(caller), view.time_ms, sats),
-            || {
-                let message = format!("Without full rights, you can spend {most} sats a day.");
-                exhausted("key.everyday_limit", message)
-            },
+            || exhausted(reason!("key.everyday_limit/spending", most)),
         );
     }
     let most = limits.day_sats_max;
     let within = cap(most).allows(view.state, &spent(caller), view.time_ms, sats);
-    ensure(within, || {
-        let message = format!("This key may take {most} sats a day: sign with another one.");
-        exhausted("key.day", message)
-    })
+    ensure(within, || exhausted(reason!("key.day/limit", most)))
 }
 
 /// Counts what the signer has taken.

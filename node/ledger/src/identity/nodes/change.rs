@@ -54,10 +54,7 @@ pub(crate) fn applied_to(
         }
         Kind::SoleVoter(sole) => {
             ensure(nodes.len() < VOTERS_MIN, || {
-                precond(
-                    "node.sole_voter",
-                    "With four nodes or more, they are safer if they all vote.",
-                )
+                precond(reason!("node.sole_voter"))
             })?;
             let voter = position(nodes, &sole.key)?;
             next.iter_mut()
@@ -69,16 +66,13 @@ pub(crate) fn applied_to(
         }
     }
     ensure(next.as_slice() != nodes, || {
-        invalid("node.change", "change", "This would change nothing.")
+        invalid("change", reason!("node.change/none"))
     })?;
     ensure(next.iter().any(|one| !one.is_standby), || {
-        precond("node.last", "The last node has to stay.")
+        precond(reason!("node.last"))
     })?;
     ensure(next.len() <= NODES_MAX, || {
-        precond(
-            "node.count",
-            format!("A federation has at most {NODES_MAX} nodes."),
-        )
+        precond(reason!("node.count", max = NODES_MAX))
     })?;
     unique(&next)?;
     Ok(next)
@@ -107,16 +101,14 @@ fn start_anew(one: &mut RosterNode, anew: &NodeReincarnate, free_seat: u32) -> R
     let expected = one.incarnation.checked_add(1);
     ensure(expected == Some(anew.incarnation), || {
         let present = one.incarnation;
-        let message = format!(
-            "The node is at incarnation {present}; {} does not follow.",
-            anew.incarnation
-        );
-        precond("node.incarnation", message)
+        precond(reason!(
+            "node.incarnation",
+            incarnation = present,
+            given_incarnation = anew.incarnation
+        ))
     })?;
     let other_disk = !anew.new_key.is_empty() || one.instance != anew.instance;
-    ensure(other_disk, || {
-        precond("node.instance", "The node speaks from this disk already.")
-    })?;
+    ensure(other_disk, || precond(reason!("node.instance/same_disk")))?;
     one.incarnation = anew.incarnation;
     one.instance = anew.instance;
     let node = one.node.get_or_insert_default();
@@ -137,9 +129,6 @@ pub(crate) fn require_enough(before: &[RosterNode], next: &[RosterNode]) -> Resu
     let stays = |one: &&RosterNode| before.iter().any(|old| old.seat == one.seat);
     let stay = next.iter().filter(stays).count();
     ensure(stay >= quorum_of(next.len()), || {
-        precond(
-            "node.quorum",
-            "A node that has never been seen working would be needed for every block. Add it as a standby first.",
-        )
+        precond(reason!("node.quorum/never_seen"))
     })
 }

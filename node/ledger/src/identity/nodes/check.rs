@@ -40,8 +40,7 @@ fn check_node(at: &str, node: &Node) -> Vec<Refusal> {
 /// What is wrong with a genesis's nodes.
 pub(super) fn founding(genesis: &Genesis, problems: &mut Problems) {
     if !(1..=NODES_MAX).contains(&genesis.nodes.len()) {
-        let message = format!("A federation has 1 to {NODES_MAX} nodes.");
-        problems.add("genesis.nodes", "nodes", message);
+        problems.add("nodes", reason!("genesis.nodes", max = NODES_MAX));
     }
     let mut names = Unique::default();
     let mut seen_endpoints = Unique::default();
@@ -66,8 +65,7 @@ fn check_endpoint(field: &str, endpoint: &str) -> Result<(), Refusal> {
             named && host != "*" && port.parse::<u16>().is_ok_and(|port| port > 0)
         });
     ensure(fits, || {
-        let message = format!("{} is not of the form tcp://host:port.", quoted(endpoint));
-        invalid("node.endpoint", field, message)
+        invalid(field, reason!("node.endpoint", endpoint = quoted(endpoint)))
     })
 }
 
@@ -91,7 +89,7 @@ pub(super) fn unique(nodes: &[RosterNode]) -> Result<(), Refusal> {
 }
 
 pub(super) fn missing() -> Refusal {
-    invalid("node.change", "change", "The change is missing.")
+    invalid("change", reason!("node.change/missing"))
 }
 
 /// Checks a change in itself.
@@ -119,8 +117,10 @@ pub(crate) fn check_change(change: &NodeChange) -> Result<(), Refusal> {
         }
         Kind::Reincarnate(anew) => {
             ensure(anew.new_key.is_empty() == (anew.instance != 0), || {
-                let message = "A node comes back with a new key, or from another disk.";
-                invalid("node.instance", "change.reincarnate.instance", message)
+                invalid(
+                    "change.reincarnate.instance",
+                    reason!("node.instance/unchanged"),
+                )
             })?;
             if !anew.new_key.is_empty() {
                 public_key::check("change.reincarnate.new_key", &anew.new_key)?;
@@ -134,7 +134,7 @@ pub(crate) fn check_change(change: &NodeChange) -> Result<(), Refusal> {
 }
 
 fn one_fault(at: &str, node: Option<&Node>) -> Result<(), Refusal> {
-    let node = node.ok_or_else(|| invalid("node", at, "The node is missing."))?;
+    let node = node.ok_or_else(|| invalid(at, reason!("node/missing")))?;
     check_node(at, node).into_iter().next().map_or(Ok(()), Err)
 }
 
@@ -178,10 +178,10 @@ pub(crate) fn require_free(view: &View<'_>, change: &NodeChange) -> Result<(), R
     let (key, curve_key) = new_keys(change);
     if !key.is_empty() {
         ensure(state.get(&keys::node_banned(key)).is_none(), || {
-            precond("node.banned", "A node with this key forked. It stays out.")
+            precond(reason!("node.banned"))
         })?;
         ensure(Principal::find(state, key).is_none(), || {
-            exists("node.key", "Somebody holds this key already.")
+            exists(reason!("node.key/taken"))
         })?;
         former_keys::require_own(view, key, &Principal::Node(view.next_seat))?;
     }
@@ -191,7 +191,6 @@ pub(crate) fn require_free(view: &View<'_>, change: &NodeChange) -> Result<(), R
     let key_owners: Vec<Machine> =
         machine_records::BY_CURVE_KEY.first(state, &hex::encode(curve_key), 1);
     key_owners.first().map_or(Ok(()), |machine| {
-        let message = format!("Machine {} has this CURVE key.", machine.id);
-        Err(exists("node.curve_key", message))
+        Err(exists(reason!("node.curve_key", machine_id = machine.id)))
     })
 }

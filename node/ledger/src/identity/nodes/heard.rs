@@ -46,10 +46,6 @@ pub(crate) fn require_heard(
     let heard = next.iter().filter(is_heard).count();
     let quorum = quorum_of(next.len());
     ensure(heard >= quorum, || {
-        let message = format!(
-            "{quorum} of the nodes afterwards would have to work, \
-             and only {heard} have been heard of in the last hour."
-        );
-        precond("node.quorum", message)
+        precond(reason!("node.quorum/not_heard", quorum, heard))
     })
 }

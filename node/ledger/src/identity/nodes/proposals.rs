@@ -39,8 +39,10 @@ pub(crate) fn all(state: &dyn StateRead) -> Vec<NodeProposal> {
 /// NOTFOUND.
 pub(crate) fn find(state: &dyn StateRead, digest: &[u8]) -> Result<NodeProposal, Refusal> {
     tables::read(state, &keys::node_proposal(digest)).ok_or_else(|| {
-        let message = format!("No proposal {} is open.", hex::encode(digest));
-        not_found("node.proposal", message)
+        not_found(reason!(
+            "node.proposal/unknown",
+            digest = hex::encode(digest)
+        ))
     })
 }
 

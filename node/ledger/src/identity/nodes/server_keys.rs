@@ -57,12 +57,7 @@ impl Action for ServerKeySet {
         let holds = self.proof.len() == 64
             && full_key_holder(view.state, &self.key).is_some()
             && key_kinds::holds(&key, &bytes, &self.proof);
-        ensure(holds, || {
-            unauth(
-                "key.proof",
-                "The new key has not signed that it is to be yours.",
-            )
-        })
+        ensure(holds, || unauth(reason!("key.proof/new_key")))
     }
 
     fn execute(self, (): (), scope: &mut Scope<'_>, caller: &Caller) -> String {

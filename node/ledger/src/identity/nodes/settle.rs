@@ -137,7 +137,8 @@ pub(super) fn settle(scope: &mut Scope<'_>) {
                 close(scope, proposal, ProposalState::Expired, detail);
             }
             Fate::Void(refusal) => {
-                close(scope, proposal, ProposalState::Void, &refusal.message);
+                let detail = refusal.recorded(scope.protocol_version());
+                close(scope, proposal, ProposalState::Void, &detail);
             }
             Fate::Effective(nodes, change) => {
                 draft.make(nodes, *change);

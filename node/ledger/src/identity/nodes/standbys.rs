@@ -85,14 +85,6 @@ pub(super) fn promote(nodes: &[RosterNode], seats: &[u32]) -> Vec<RosterNode> {
 pub(super) fn require_fit(view: &View<'_>, node: &RosterNode) -> Result<(), Refusal> {
     ensure(
         !node.is_standby || fit_report(view, node.seat).is_some(),
-        || {
-            precond(
-                "node.not_ready",
-                format!(
-                    "Standby {} has not reported lately that it is ready.",
-                    node.name()
-                ),
-            )
-        },
+        || precond(reason!("node.not_ready/standby", name = node.name())),
     )
 }

@@ -85,9 +85,6 @@ pub(crate) fn is_vouched(state: &dyn StateRead, member_id: &MemberId) -> bool {
 /// Refuses any other address.
 pub(crate) fn require_vouched(view: &View<'_>, member_id: &MemberId) -> Result<(), Refusal> {
     ensure(is_vouched(view.state, member_id), || {
-        precond(
-            "sign_in.unconfirmed",
-            "Whoever entered this email address can no longer vouch for it. Ask your club to check and save your details.",
-        )
+        precond(reason!("sign_in.unconfirmed"))
     })
 }

@@ -79,7 +79,7 @@ pub(crate) fn require_named(
         .unwrap_or_default();
     ensure(
         club.is_some_and(|club| club.keepers.contains(&name)),
-        || denied("club.custodian", "Only the club's data custodians do this."),
+        || denied(reason!("club.custodian")),
     )
 }
 
@@ -153,12 +153,7 @@ pub(crate) fn require_fitted(
     named: &[DataKeeper],
 ) -> Result<Vec<WrappedKey>, Refusal> {
     let wraps: Option<_> = wraps.iter().map(|wrap| fitted(wrap, named)).collect();
-    wraps.ok_or_else(|| {
-        aborted(
-            "person.keeper",
-            "The keepers or their keys have just changed: do it again.",
-        )
-    })
+    wraps.ok_or_else(|| aborted(reason!("person.keeper")))
 }
 
 /// The wrap as it is kept, if it is for the present key of one of `keepers`.

@@ -62,11 +62,9 @@ pub(crate) fn require_handed_over(view: &View<'_>, node: &str) -> Result<(), Ref
                 .iter()
                 .any(|name| custodians::is_among(&others, name))
     };
-    let refusal = |message| precond("node.custodian", message);
+
     if let Some(Club { site_id, .. }) = tables::rows(state, club_records::CLUBS).find(is_alone) {
-        return Err(refusal(format!(
-            "Node {node} is the only data custodian of {site_id}, whose members' data would be lost. The club has to name another one first: dctrl club set {site_id} --custodians NODE. To lose the data, add --force."
-        )));
+        return Err(precond(reason!("node.custodian/only", node, site_id)));
     }
     let is_lost = |(_, wraps): &(SiteId, Vec<WrappedKey>)| {
         (custodians::holds(&leaving, wraps) || custodians::may_have_kept(view, node, wraps))
@@ -77,12 +75,9 @@ pub(crate) fn require_handed_over(view: &View<'_>, node: &str) -> Result<(), Ref
         .find(is_lost)
         .map(|(site_id, _)| site_id);
     ensure(lost.is_none(), || {
-        let whose = lost
-            .filter(|id| !id.is_empty())
-            .map(|id| format!(" at {id}"))
-            .unwrap_or_default();
-        refusal(format!(
-            "Only node {node} has the keys to some personal data{whose}. Keep it running with its vault unsealed until another data custodian has them. To lose the data, add --force."
-        ))
+        precond(match lost.filter(|id| !id.is_empty()) {
+            Some(site_id) => reason!("node.custodian/last_keys_at_site", node, site_id),
+            None => reason!("node.custodian/last_keys", node),
+        })
     })
 }

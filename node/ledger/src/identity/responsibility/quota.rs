@@ -6,6 +6,7 @@
 
 use std::collections::BTreeMap;
 
+use dctrl_proto::refusal::Reason;
 use dctrl_proto::v1::{MemberId, Refusal, SiteId};
 
 use crate::StateRead;
@@ -25,10 +26,10 @@ pub(super) const TABLES: &[&[u8]] = &[ITEMS, COUNTS];
 
 /// The limit for one kind of thing.
 pub(crate) struct Quota {
-    /// What they are called in a refusal and in keys, such as `doors`.
+    /// What they are called in keys, such as `doors`.
     pub(crate) things: &'static str,
-    /// The error code.
-    pub(crate) rule: &'static str,
+    /// Why one more is refused, given `max`.
+    pub(crate) reason: fn(u64) -> Reason,
     pub(crate) max: u64,
     /// Whether it also applies to a sole operator, because it protects the nodes themselves.
     pub(crate) binds_sole_operator: bool,
@@ -48,11 +49,7 @@ impl Quota {
         let is_full = self.count(view.state, operator_id) >= self.max;
         ensure(
             !is_full || !(self.binds_sole_operator || is_enforced(view)),
-            || {
-                let Self { things, max, .. } = self;
-                let message = format!("One operator's sites can have {max} {things} at most.");
-                exhausted(self.rule, message)
-            },
+            || exhausted((self.reason)(self.max)),
         )
     }
 

@@ -44,8 +44,7 @@ pub(crate) fn check_roles(field: &str, roles: &[String]) -> Result<(), Refusal> 
         let known = ROLES.iter().any(|(name, _)| name == role);
         ensure(known && !roles[..at].contains(role), || {
             let all = ROLES.map(|(name, _)| name).join(", ");
-            let message = format!("The roles at a site are {all}; each is named once.");
-            invalid("site.role", format!("{field}[{at}]"), message)
+            invalid(format!("{field}[{at}]"), reason!("site.role", all))
         })
     })
 }
@@ -163,10 +162,7 @@ pub(crate) fn require_keeps_responsible(view: &View<'_>, row: &SiteMember) -> Re
         && is_operator(&find(state, site_id, id))
         && sites::find(state, site_id).is_some_and(|site| site.parent.is_empty());
     ensure(!is_ousted, || {
-        let message = format!(
-            "{id} is responsible for {site_id}. Only they, or a decision, can end that role."
-        );
-        denied("site.responsible", message)
+        denied(reason!("site.responsible", id, site_id))
     })
 }
 
@@ -187,8 +183,7 @@ pub(crate) fn require_fit(state: &dyn StateRead, row: &SiteMember) -> Result<(),
     let before = find(state, site_id, member_id);
     if before.roles.is_empty() {
         return ensure(of(state, member_id).len() < SITES_PER_MEMBER_MAX, || {
-            let message = format!("One member has roles at {SITES_PER_MEMBER_MAX} sites at most.");
-            exhausted("site.count", message)
+            exhausted(reason!("site.count", max = SITES_PER_MEMBER_MAX))
         });
     }
     let is_top = sites::find(state, site_id).is_some_and(|site| site.parent.is_empty());
@@ -196,11 +191,7 @@ pub(crate) fn require_fit(state: &dyn StateRead, row: &SiteMember) -> Result<(),
     let follows = |one: &SiteMember| one.member_id != *member_id;
     ensure(
         !steps_down || in_role(state, site_id, OPERATOR, 2).iter().any(follows),
-        || {
-            let message =
-                format!("The last operator of {site_id} has to stay: name another one first.");
-            precond("site.operator", message)
-        },
+        || precond(reason!("site.operator/last", site_id)),
     )
 }
 

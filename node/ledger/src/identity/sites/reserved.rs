@@ -44,9 +44,6 @@ pub(super) fn require_free(
 ) -> Result<(), Refusal> {
     ensure(
         holder(view, site_id).is_none_or(|id| id == operator_id),
-        || {
-            let message = "Another operator's site has had this id. Choose a different one.";
-            exists("site.reserved", message)
-        },
+        || exists(reason!("site.reserved")),
     )
 }

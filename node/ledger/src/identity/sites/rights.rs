@@ -127,8 +127,7 @@ pub(crate) fn require_permission(
     }
     ensure(has(state, id, site_id, permission), || {
         let word = permission.word();
-        let message = format!("This takes the permission `{word}` at the site: ask its operator.");
-        denied("site.permission", message)
+        denied(reason!("site.permission/missing", permission = word))
     })
 }
 
@@ -188,10 +187,7 @@ pub(crate) fn require_admin_key(
 ) -> Result<(), Refusal> {
     require_permission(state, caller, site_id, permission)?;
     ensure(caller.has_admin_key(), || {
-        denied(
-            "key.limited",
-            "This key is not for the desk: sign with another one.",
-        )
+        denied(reason!("key.limited/admin"))
     })
 }
 

@@ -72,10 +72,11 @@ pub fn require_key_allowance(
     ensure(
         own.len() < PER_OWNER_MAX && count(state, &counter(node, &operator_id)) < KEYS_MAX,
         || {
-            let message = format!(
-                "For one operator's sites, a node makes up to {PER_OWNER_MAX} keys for each member and {KEYS_MAX} in all. Use another data custodian."
-            );
-            exhausted("text_key.count", message)
+            exhausted(reason!(
+                "text_key.count",
+                per_owner_max = PER_OWNER_MAX,
+                keys_max = KEYS_MAX
+            ))
         },
     )
 }

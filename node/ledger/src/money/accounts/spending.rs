@@ -24,13 +24,10 @@ pub(crate) fn available(
         .is_some_and(|one| members::suspension::is_active_at(state, &one, site_id));
     ensure(
         is_active && rights::is_shown(state, Some(member_id), site_id),
-        || denied("account.member", "This account cannot pay here now."),
+        || denied(reason!("account.member/cannot_pay")),
     )?;
-    club_records::require_unlocked(state, member_id, site_id).map_err(|refusal| Refusal {
-        message: "Your membership is locked for unpaid dues. Pay them, and you can buy again."
-            .to_owned(),
-        ..refusal
-    })?;
+    club_records::require_unlocked(state, member_id, site_id)
+        .map_err(|_| denied(reason!("member.locked/purchases")))?;
     members::limits::require_undisputed(view, member_id)?;
     let account = accounts::account(state, terms, member_id);
     // Guests and former members can spend what they have, but get no credit.
@@ -49,16 +46,10 @@ pub(crate) fn require(
 ) -> Result<(), Refusal> {
     let available = available(view, terms, site_id, member_id)?;
     ensure(amount <= available.max(0), || {
-        precond(
-            "account.balance",
-            "The balance is too low for this. Top it up first.",
-        )
+        precond(reason!("account.balance/too_low"))
     })?;
     ensure(is_within_day(view, terms, member_id, amount, 0), || {
-        exhausted(
-            "account.day",
-            "That is more than the site lets one member spend in a day.",
-        )
+        exhausted(reason!("account.day"))
     })
 }
 
@@ -103,19 +94,13 @@ pub(crate) fn require_key(
     members::limits::require_unfrozen(view, caller)?;
     let may_spend = |it: &KeyLimits| caller.is_everyday || it.day_sats_max > Sats::ZERO;
     ensure(caller.limits.as_ref().is_none_or(may_spend), || {
-        exhausted(
-            "key.day",
-            "This key may not spend money: sign with another one.",
-        )
+        exhausted(reason!("key.day/no_spending"))
     })?;
     let is_within = key_cap(caller, terms).is_none_or(|(cap, key)| {
         amount == 0 || cap.allows(view.state, &key, view.time_ms, Sats(amount))
     });
     ensure(is_within, || {
-        exhausted(
-            "key.everyday_limit",
-            "That is more than you can spend in a day without full rights.",
-        )
+        exhausted(reason!("key.everyday_limit/setting"))
     })
 }
 

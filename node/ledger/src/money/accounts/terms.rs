@@ -30,8 +30,10 @@ impl Action for AccountTermsSet {
         check_amount("terms.offline_allowance", terms.offline_allowance, 0)?;
         let hours = u32::from(terms.offline_allowance > 0)..=OFFLINE_HOURS_MAX;
         ensure(hours.contains(&terms.offline_hours), || {
-            let message = format!("Machines can sell offline for 1 to {OFFLINE_HOURS_MAX} hours.");
-            invalid("account.offline_hours", "terms.offline_hours", message)
+            invalid(
+                "terms.offline_hours",
+                reason!("account.offline_hours", max = OFFLINE_HOURS_MAX),
+            )
         })
     }
 
@@ -45,12 +47,8 @@ impl Action for AccountTermsSet {
                 club.currency == terms.currency && club.decimals == decimals(&club.currency),
                 || {
                     invalid(
-                        "account.currency",
                         "terms.currency",
-                        format!(
-                            "The club counts in {}, so its accounts do too.",
-                            club.currency
-                        ),
+                        reason!("account.currency/club", currency = club.currency),
                     )
                 },
             )?;
@@ -61,12 +59,7 @@ impl Action for AccountTermsSet {
         let before: Option<AccountTerms> = tables::read(state, &keys::terms(site_id));
         ensure(
             !is_used || before.is_none_or(|it| it.currency == terms.currency),
-            || {
-                precond(
-                    "account.currency",
-                    "The currency cannot change once money has been booked.",
-                )
-            },
+            || precond(reason!("account.currency/booked")),
         )?;
         Ok(terms)
     }

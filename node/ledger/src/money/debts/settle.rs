@@ -47,11 +47,7 @@ pub(crate) fn require_backed(
         return require_final(view, member_id, sats, first);
     };
     let (usable, who) = (sats - parts.sum(), debts::name(&part.operator_id));
-    let message = format!(
-        "Only {usable} sats of this tab can be used for that. The rest is still owed to the wallet \
-         by {who}, for cash, Lightning or credit."
-    );
-    Err(precond("debt.unbacked", message))
+    Err(precond(reason!("debt.unbacked", usable, who)))
 }
 
 /// Refuses to pay out cash, or to settle a debt to other operators, with sats that can still vanish.
@@ -153,7 +149,7 @@ impl Action for DebtSettle {
         let due = debts::stored(view.state, &operator_id).due_sats();
         ensure(self.sats <= due, || {
             let who = debts::name(&operator_id);
-            precond("debt.due", format!("Only {due} sats are due from {who}."))
+            precond(reason!("debt.due", due, who))
         })?;
         members::limits::require(view, caller, self.sats)?;
         tabs::owns(view.state, &PrepaidBalance::tab(id), self.sats)?;

@@ -18,8 +18,7 @@ pub(crate) const MONTH_MAX: u64 = 10_000_000_000;
 /// Refuses what is no price.
 pub(crate) fn check<'c>(at: &str, cost: Option<&'c Cost>) -> Result<&'c Cost, Refusal> {
     let cost = cost.filter(|cost| cost.sats == Sats::ZERO || cost.fiat.is_none());
-    let cost =
-        cost.ok_or_else(|| invalid("product.price", at, "A price is in sats or in a currency."))?;
+    let cost = cost.ok_or_else(|| invalid(at, reason!("product.price/unit")))?;
     check_price(&format!("{at}."), "", Some(&cost.price()))?;
     Ok(cost)
 }
@@ -39,8 +38,10 @@ pub(crate) fn require_known(state: &dyn StateRead, at: &str, cost: &Cost) -> Res
     ensure(
         state.get(&keys::price_votes(&fiat.currency)).is_some() || wallet::is_optional(state),
         || {
-            let message = format!("No node reports a price of a bitcoin in {}.", fiat.currency);
-            invalid("currency.unknown", format!("{at}.fiat.currency"), message)
+            invalid(
+                format!("{at}.fiat.currency"),
+                reason!("currency.unknown", currency = fiat.currency),
+            )
         },
     )
 }
@@ -48,11 +49,7 @@ pub(crate) fn require_known(state: &dyn StateRead, at: &str, cost: &Cost) -> Res
 /// Refuses a price in sats in a federation that has no bitcoin.
 pub(crate) fn require_sats(state: &dyn StateRead) -> Result<(), Refusal> {
     ensure(address::has_wallet(state), || {
-        invalid(
-            "price.currency",
-            "price",
-            "Give the price in a currency, such as 1.50 EUR.",
-        )
+        invalid("price", reason!("price.currency"))
     })
 }
 
@@ -83,20 +80,17 @@ pub(crate) fn in_sats(view: &View<'_>, price: &Price) -> Result<Sats, Refusal> {
         Price::PriceFiat(fiat) => fiat,
     };
     let currency = &fiat.currency;
-    let rate = rates::fresh_median(view, currency).ok_or_else(|| {
-        let message = format!("There is no fresh price of a bitcoin in {currency}.");
-        unavailable("price.stale", message)
-    })?;
+    let rate = rates::fresh_median(view, currency)
+        .ok_or_else(|| unavailable(reason!("price.stale/old", currency)))?;
     rates::in_sats(fiat, rate, view.policy().price_spread_bps)
-        .ok_or_else(|| precond("product.price", "The price is more than there is."))
+        .ok_or_else(|| precond(reason!("product.price/too_large")))
 }
 
 /// Checks a price in itself. Its fields begin with `at`, and those of its forms with `form` then.
 pub(crate) fn check_price(at: &str, form: &str, price: Option<&Price>) -> Result<(), Refusal> {
     let positive = |field: &str, holds: bool| {
         ensure(holds, || {
-            let message = "A price is more than nothing and at most what there is.";
-            invalid("product.price", format!("{at}{field}"), message)
+            invalid(format!("{at}{field}"), reason!("product.price/range"))
         })
     };
     match price {
@@ -107,8 +101,7 @@ pub(crate) fn check_price(at: &str, form: &str, price: Option<&Price>) -> Result
             ids::currency(&format!("{at}{form}fiat.currency"), &fiat.currency)?;
             ensure(decimals_of(fiat) <= DECIMALS_MAX, || {
                 let field = format!("{at}{form}fiat.decimals");
-                let message = format!("A price has at most {DECIMALS_MAX} decimals.");
-                invalid("product.price", field, message)
+                invalid(field, reason!("product.price/decimals", max = DECIMALS_MAX))
             })?;
             positive(&format!("{form}fiat.minor_units"), fiat.minor_units > 0)
         }

@@ -29,11 +29,7 @@ pub(crate) fn check_observation(payout: &Payout, said: &PayoutObserve) -> Result
     let names = !said.spends.is_empty() || !said.gone.is_empty();
     ensure(
         are_inputs(&said.spends) && are_inputs(&said.gone) && foreign == names,
-        || {
-            let message =
-                "A transaction that is none of ours names the inputs that it spends or undoes.";
-            invalid("payout.spends", "spends", message)
-        },
+        || invalid("spends", reason!("payout.spends")),
     )
 }
 

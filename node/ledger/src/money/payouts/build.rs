@@ -11,7 +11,7 @@ use super::{
     DEPTH, VERSION_BYTES_MAX, VERSIONS_BYTES_MAX, VERSIONS_MAX, child, coins, current, fees,
 };
 use crate::core::address;
-use crate::core::refuse::{ensure, exhausted, invalid, precond};
+use crate::core::refuse::{self, ensure, exhausted, precond};
 use crate::core::scope::View;
 use crate::money::payments;
 
@@ -43,7 +43,7 @@ pub(crate) fn consolidation(view: &View<'_>, draw: [u8; 2]) -> Result<PayoutVers
     let coins = of_wallet(view, None, coins::free(view.state));
     let plan = dctrl_wallet::consolidate(&address::wallet(view.genesis), &coins, &terms);
     Ok(to_ourselves(
-        &plan.map_err(|error| refused(&error))?,
+        &plan.map_err(|error| refuse::plan(&error))?,
         &terms,
         note,
     ))
@@ -54,10 +54,7 @@ pub(crate) fn consolidation(view: &View<'_>, draw: [u8; 2]) -> Result<PayoutVers
 pub(crate) fn sweep(view: &View<'_>, draw: [u8; 2]) -> Result<PayoutVersion, Refusal> {
     let ((terms, note), free) = (first_terms(view, draw), coins::free(view.state));
     let history = view.wallet_history();
-    let mut refusal = precond(
-        "payout.swept",
-        format!("No earlier wallet has a coin to sweep now. A coin needs {DEPTH} confirmations."),
-    );
+    let mut refusal = precond(reason!("payout.swept/no_coin", depth = DEPTH));
     for retired in (0..history.retired.len()).rev() {
         let theirs: Vec<Coin> = free
             .iter()
@@ -67,13 +64,8 @@ pub(crate) fn sweep(view: &View<'_>, draw: [u8; 2]) -> Result<PayoutVersion, Ref
         let Some(coin) = theirs.first() else { continue };
         match dctrl_wallet::sweep(&spender(view, coin, terms.change_index), &theirs, &terms) {
             Ok(plan) => return Ok(to_ourselves(&plan, &terms, note)),
-            Err(PlanError::Funds { .. }) => {
-                refusal = precond(
-                    "payout.swept",
-                    "What is left in earlier wallets is not worth the fee.",
-                )
-            }
-            Err(error) => refusal = refused(&error),
+            Err(PlanError::Funds { .. }) => refusal = precond(reason!("payout.swept/dust")),
+            Err(error) => refusal = refuse::plan(&error),
         }
     }
     Err(refusal)
@@ -223,17 +215,12 @@ fn rate_within(fee_sats: Sats, size: u64) -> u64 {
 fn require_another(payout: &Payout, cancels: bool) -> Result<(), Refusal> {
     let count = payout.versions.len() + usize::from(!cancels);
     ensure(count < VERSIONS_MAX, || {
-        let message = format!("A payout has at most {VERSIONS_MAX} transactions.");
-        exhausted("payout.versions", message)
+        exhausted(reason!("payout.versions/count", max = VERSIONS_MAX))
     })?;
     let bytes: usize = payout.versions.iter().map(Message::encoded_len).sum();
     let fits = bytes + 2 * VERSION_BYTES_MAX <= VERSIONS_BYTES_MAX;
     ensure(cancels || fits, || {
-        let message = format!(
-            "Its transactions have {bytes} bytes already, since they spend many coins: \
-             lift it by a child, or cancel it where it pays somebody."
-        );
-        exhausted("payout.versions", message)
+        exhausted(reason!("payout.versions/size", bytes))
     })
 }
 
@@ -267,8 +254,7 @@ fn raised(
     };
     let (least, most) = (before.fee_rate, rules.fee_rate_max);
     ensure(rate > least && rate <= most, || {
-        let message = format!("The rate must be above {least} and at most {most}, not {rate}.");
-        precond("payout.fee_rate", message)
+        precond(reason!("payout.fee_rate/range", least, most, rate))
     })?;
     Ok((rate, note))
 }
@@ -283,27 +269,13 @@ fn make(view: &View<'_>, must: &[Coin], terms: &Terms) -> Result<PayoutVersion, 
     let (all, own) = (free.len(), of_wallet(view, like, free));
     let can_sweep = like.is_none() && own.len() < all;
     let plan = plan_over(&wallet, must, &coins::largest(own), terms).map_err(|error| {
-        let mut refusal = refused(&error);
-        if can_sweep && matches!(error, PlanError::Funds { .. }) {
-            refusal.message += " An earlier wallet still has coins: sweep them first.";
+        let refusal = refuse::plan(&error);
+        match can_sweep && matches!(error, PlanError::Funds { .. }) {
+            true => refusal.also(vec![reason!("part/sweep_first")]),
+            false => refusal,
         }
-        refusal
     })?;
     Ok(version(&plan, terms))
-}
-
-/// Why there is no such transaction, as a refusal.
-pub(super) fn refused(error: &PlanError) -> Refusal {
-    let message = error.to_string();
-    match error {
-        PlanError::NoChange => precond("payout.change", message),
-        PlanError::Address { .. } => invalid("payout.address", "recipients", message),
-        PlanError::Dust { .. } => invalid("payout.dust", "recipients", message),
-        PlanError::Funds { .. } => precond("payout.funds", message),
-        PlanError::Few { .. } => precond("payout.coins", message),
-        PlanError::Fee { .. } => precond("payout.fee", message),
-        PlanError::Size => precond("payout.size", message),
-    }
 }
 
 /// A plan as a version of a payout.

@@ -15,12 +15,12 @@ use dctrl_proto::v1::{
 };
 use dctrl_wallet::{Coin, Parent, Terms};
 
-use super::build::{refused, spender, version};
+use super::build::{spender, version};
 use super::rules::rules;
 use super::{OPEN_MAX, coins, current, fees, keep, money, version_of};
 use crate::StateRead;
 use crate::core::caller::Caller;
-use crate::core::refuse::{ensure, exists, precond};
+use crate::core::refuse::{self, ensure, exists, precond};
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::money::payments;
@@ -35,25 +35,22 @@ pub(crate) fn liftable(
     payout: &Payout,
 ) -> Result<(PayoutParent, PayoutInput), Refusal> {
     ensure(payout.parent.is_none(), || {
-        precond("payout.child", "It is a child itself: raise its own fee.")
+        precond(reason!("payout.child/is_child"))
     })?;
     let seen = payout.seen.as_ref();
     let waits = seen.filter(|seen| seen.view() == PaymentView::InMempool);
     let version = waits.and_then(|seen| version_of(payout, &seen.txid));
     let Some(version) = version.filter(|_| !super::is_over(payout)) else {
-        let message = "None of its transactions waits in the mempools.";
-        return Err(precond("payout.state", message));
+        return Err(precond(reason!("payout.state/not_waiting")));
     };
     ensure(version.change_sats > Sats::ZERO, || {
-        let message = "It has no change that a child could spend: raise its own fee.";
-        precond("payout.change", message)
+        precond(reason!("payout.change/none_for_child"))
     })?;
     let change = change_of(version);
     let lock = keys::coin_locked(coins::outpoint_of(&change));
     if let Some(locked_by) = view.state.get(&lock) {
         let id = String::from_utf8_lossy(&locked_by);
-        let message = format!("{id} lifts it already: raise the fee of that.");
-        return Err(exists("payout.child", message));
+        return Err(exists(reason!("payout.child/exists", id)));
     }
     let parent = PayoutParent {
         payout_id: payout.id.clone(),
@@ -93,8 +90,12 @@ pub(crate) fn child(
     };
     let most = rules.fee_rate_max;
     ensure(fee_rate > pays && fee_rate <= most, || {
-        let message = format!("The rate must be above {pays} and at most {most}, not {fee_rate}.");
-        precond("payout.fee_rate", message)
+        precond(reason!(
+            "payout.fee_rate/range",
+            least = pays,
+            most,
+            rate = fee_rate
+        ))
     })?;
     let meta = super::rules::counters(view.state);
     let terms = Terms {
@@ -126,10 +127,11 @@ pub(super) fn make(
         fee_sats: parent.fee_sats.0,
         virtual_size: u64::from(parent.virtual_size),
     };
-    let plan = dctrl_wallet::child(&wallet, &parent, terms).map_err(|error| refused(&error))?;
+    let plan =
+        dctrl_wallet::child(&wallet, &parent, terms).map_err(|error| refuse::plan(&error))?;
     let plan = plan.ok_or_else(|| {
         let rate = terms.fee_rate;
-        precond("payout.fee_rate", format!("It pays {rate} by itself."))
+        precond(reason!("payout.fee_rate/enough", rate))
     })?;
     Ok(version(&plan, terms))
 }

@@ -27,20 +27,13 @@ pub(super) fn require_turn(view: &View<'_>, caller: &Caller) -> Result<(), Refus
     };
     ensure(
         latest("").is_none_or(|it| it.state() != PayoutState::Proposed),
-        || {
-            let message = "Another consolidation is waiting. Approve or reject that one first.";
-            exhausted("payout.consolidations", message)
-        },
+        || exhausted(reason!("payout.consolidations/waiting")),
     )?;
     let pause_ms = rules(view.genesis).proposal_ms;
     let own = latest(caller.member_id()?);
     ensure(
         own.is_none_or(|it| it.sign_from_ms > 0 || it.expires_at_ms + pause_ms <= view.time_ms),
-        || {
-            let message = "Your last consolidation was not approved. Ask another copayer to \
-                           propose this one.";
-            exhausted("payout.consolidations", message)
-        },
+        || exhausted(reason!("payout.consolidations/not_approved")),
     )
 }
 

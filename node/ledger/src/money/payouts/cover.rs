@@ -169,8 +169,7 @@ fn require_liabilities(
         now.wallet_sats - pays.signed() - (fee_sats + provisional::income_sats(view)).signed();
     let needed = now.owed_sats - (pays - expense).signed();
     ensure(left >= needed, || {
-        let message = format!("It would leave {left} sats, and {needed} are owed to others.");
-        precond("payout.liabilities", message)
+        precond(reason!("payout.liabilities", left, needed))
     })
 }
 
@@ -180,11 +179,7 @@ fn require_spare(view: &View<'_>, is_expense: bool, sats: Sats) -> Result<(), Re
         return Ok(());
     };
     ensure(sats <= spare, || {
-        let message = format!(
-            "The wallet can spare {spare} sats, and this takes {sats} with its fee. The rest \
-             belongs to members."
-        );
-        precond("payout.cover", message)
+        precond(reason!("payout.cover/spare", spare, sats))
     })
 }
 

@@ -40,9 +40,7 @@ pub(super) fn payable(view: &View<'_>, account: &str, sats: Sats) -> Sats {
 
 fn require_no_debts(view: &View<'_>, accounts: &[String]) -> Result<(), Refusal> {
     ensure(owed_sats(view.state, accounts) == Sats::ZERO, || {
-        let message = "A recipient owes money for a payment that has vanished. Cancel this payout and \
-                       propose it again, which leaves them out.";
-        precond("payout.debtor", message)
+        precond(reason!("payout.debtor"))
     })
 }
 

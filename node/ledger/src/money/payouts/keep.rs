@@ -20,7 +20,7 @@ use crate::money::payouts::{keys, records};
 /// NOTFOUND.
 pub(crate) fn find(state: &dyn StateRead, id: &str) -> Result<Payout, Refusal> {
     tables::read(state, &keys::payout(id))
-        .ok_or_else(|| not_found("payout.id", format!("There is no payout {id}.")))
+        .ok_or_else(|| not_found(reason!("payout.id/unknown", id)))
 }
 
 /// Saves a payout in the state that follows from it, and emits it if more

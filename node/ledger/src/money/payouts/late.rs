@@ -48,11 +48,6 @@ pub(crate) fn require_swept(view: &View<'_>) -> Result<(), Refusal> {
         .sum();
     ensure(
         sats.0 < TOLERATED_SATS && late.len() < COINS_READ_MAX,
-        || {
-            let message = format!(
-                "{sats} sats were paid into a wallet after it was replaced. They have to be swept first."
-            );
-            precond("payout.unswept", message)
-        },
+        || precond(reason!("payout.unswept", sats)),
     )
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::action::Role;
+use dctrl_proto::refusal::Reason;
 use dctrl_proto::v1::{
     AllowedAddress, Copayer, FederationPart, Genesis, MemberStatus, Payout, PayoutMeta,
     PayoutRecipient, PayoutRules, PayoutSpent, PayoutState, PayoutTier, Refusal, Sats,
@@ -42,8 +43,7 @@ pub(crate) fn check_rules(genesis: &Genesis, wallet: &Wallet) -> Vec<Refusal> {
     let Some(rules) = &genesis.payouts else {
         return Vec::new();
     };
-    let wrong =
-        |field: &str, message: &str| invalid("payout.rules", format!("payouts.{field}"), message);
+    let wrong = |field: &str, reason: Reason| invalid(format!("payouts.{field}"), reason);
     let mut problems = check_copayers(genesis, rules, wallet);
     problems.extend(shares::check(genesis));
     let ascending = rules
@@ -57,50 +57,42 @@ pub(crate) fn check_rules(genesis: &Genesis, wallet: &Wallet) -> Vec<Refusal> {
     let fees = (1..=rules.fee_rate_max).contains(&rules.fee_rate_min);
     let times =
         (1..=TIME_MS_MAX).contains(&rules.proposal_ms) && rules.allow_delay_ms <= TIME_MS_MAX;
-    for (holds, field, message) in [
+    for (holds, field, reason) in [
         (
             wallet.has_change(),
             "copayers",
-            "The descriptor's keys must end in /0/*: change goes to /1/*.",
+            reason!("payout.rules/change"),
         ),
         (
             rules.copayers.len() > 1,
             "copayers",
-            "At least two copayers: nobody decides alone.",
+            reason!("payout.rules/copayers"),
         ),
         (
             !rules.tiers.is_empty() && ascending,
             "tiers",
-            "At least one tier, ascending.",
+            reason!("payout.rules/tiers"),
         ),
         (
             rules.tiers.iter().all(reachable),
             "tiers",
-            "Approvals are 1 to the number of copayers.",
+            reason!("payout.rules/approvals"),
         ),
-        (
-            fees,
-            "fee_rate_min",
-            "The fee rates are 1 or more, and ascend.",
-        ),
+        (fees, "fee_rate_min", reason!("payout.rules/fee_rates")),
         (
             rules.fee_sats_max <= SATS_MAX,
             "fee_sats_max",
-            "More than there is.",
+            reason!("payout.rules/amount"),
         ),
         (
             rules.day_sats_max <= SATS_MAX,
             "day_sats_max",
-            "More than there is.",
+            reason!("payout.rules/amount"),
         ),
-        (
-            times,
-            "proposal_ms",
-            "Times are at most a year, and a proposal waits for some time.",
-        ),
+        (times, "proposal_ms", reason!("payout.rules/times")),
     ] {
         if !holds {
-            problems.push(wrong(field, message));
+            problems.push(wrong(field, reason));
         }
     }
     problems
@@ -116,24 +108,26 @@ fn check_copayers(genesis: &Genesis, rules: &PayoutRules, wallet: &Wallet) -> Ve
             member.id == copayer.member_id && member.roles.iter().any(|role| role == "copayer")
         });
         if !is_copayer || !members.insert(&copayer.member_id) {
-            let message = "Each is another member of the genesis with the role copayer.";
-            problems.push(invalid("payout.rules", format!("{at}.member_id"), message));
+            problems.push(invalid(
+                format!("{at}.member_id"),
+                reason!("payout.rules/copayer"),
+            ));
         }
         let of_wallet =
             |key: &&dctrl_wallet::Key| key.fingerprint.as_bytes()[..] == copayer.fingerprint[..];
         let once = wallet.keys().iter().filter(of_wallet).count() == 1;
         if !once || !prints.insert(&copayer.fingerprint) {
-            let message = "Each is the fingerprint of another key of the descriptor.";
             problems.push(invalid(
-                "payout.rules",
                 format!("{at}.fingerprint"),
-                message,
+                reason!("payout.rules/fingerprint"),
             ));
         }
     }
     if rules.copayers.len() != wallet.keys().len() {
-        let message = "Every key of the descriptor has its copayer.";
-        problems.push(invalid("payout.rules", "payouts.copayers", message));
+        problems.push(invalid(
+            "payouts.copayers",
+            reason!("payout.rules/unassigned_key"),
+        ));
     }
     problems
 }
@@ -156,8 +150,7 @@ pub(crate) fn require_approver(view: &View<'_>, caller: &Caller) -> Result<(), R
         listed && same_key && member.status() == MemberStatus::Active
     });
     ensure(holds && caller.has(Role::Copayer), || {
-        let message = "Only copayers of the genesis decide, with the keys written there.";
-        denied("payout.copayer", message)
+        denied(reason!("payout.copayer"))
     })
 }
 
@@ -182,8 +175,10 @@ pub(crate) fn require_proposal(
     ensure(!rules.tiers.is_empty(), no_rules)?;
     let recipients = &source.recipients;
     ensure((1..=RECIPIENTS_MAX).contains(&recipients.len()), || {
-        let message = format!("A payout has 1 to {RECIPIENTS_MAX} recipients.");
-        invalid("payout.recipients", "recipients", message)
+        invalid(
+            "recipients",
+            reason!("payout.recipients", max = RECIPIENTS_MAX),
+        )
     })?;
     for (index, one) in recipients.iter().enumerate() {
         let field = format!("recipients[{index}].address");
@@ -194,23 +189,19 @@ pub(crate) fn require_proposal(
     let tier = rules.tiers.iter().find(|tier| sats <= tier.sats_max);
     let tier = tier.ok_or_else(|| {
         let most = most(&rules);
-        precond(
-            "payout.tier",
-            format!("{sats} sats are more than {most} at once."),
-        )
+        precond(reason!("payout.tier", sats, most))
     })?;
     let today: Sats = day(view).iter().map(|one| one.sats).sum();
     ensure(today.saturating_add(sats) <= rules.day_sats_max, || {
         let most = rules.day_sats_max;
-        let message = format!("{today} of {most} sats were proposed within 24 hours.");
-        precond("payout.day", message)
+        precond(reason!("payout.day", today, most))
     })?;
     require_room(view, caller)?;
     Ok(*tier)
 }
 
 fn no_rules() -> Refusal {
-    precond("payout.rules", "The genesis has no rules for payouts.")
+    precond(reason!("payout.rules/none"))
 }
 
 /// What recipients get together.
@@ -220,10 +211,7 @@ fn amount(recipients: &[PayoutRecipient]) -> Result<Sats, Refusal> {
         .clone()
         .try_fold(Sats::ZERO, Sats::checked_add)
         .filter(|sats| *sats <= SATS_MAX && amounts.min().unwrap_or(Sats::ZERO) > Sats::ZERO)
-        .ok_or_else(|| {
-            let message = "Amounts are 1 to 21 million bitcoin in satoshi, together.";
-            invalid("payout.amount", "recipients", message)
-        })
+        .ok_or_else(|| invalid("recipients", reason!("payout.amount")))
 }
 
 fn require_payable(
@@ -238,16 +226,10 @@ fn require_payable(
         return Ok(());
     }
     let row: Option<AllowedAddress> = tables::read(view.state, &keys::payout_allowed(address));
-    let row = row.ok_or_else(|| {
-        precond(
-            "payout.allow_list",
-            format!("{address} is not on the allow-list."),
-        )
-    })?;
+    let row = row.ok_or_else(|| precond(reason!("payout.allow_list/recipient", address)))?;
     ensure(row.usable_from_ms <= view.time_ms, || {
         let wait_ms = row.usable_from_ms - view.time_ms;
-        let message = format!("{address} is on the allow-list, and may be paid in {wait_ms} ms.");
-        precond("payout.allow_delay", message)
+        precond(reason!("payout.allow_delay", address, wait_ms))
     })
 }
 
@@ -263,10 +245,7 @@ pub(crate) fn require_room(view: &View<'_>, caller: &Caller) -> Result<(), Refus
     let unapproved = unapproved.count();
     ensure(
         open.len() < OPEN_MAX && unapproved < UNAPPROVED_PER_MEMBER_MAX,
-        || {
-            let message = format!("{} payouts are open, {unapproved} of yours.", open.len());
-            exhausted("payout.open", message)
-        },
+        || exhausted(reason!("payout.open", count = open.len(), unapproved)),
     )
 }
 
@@ -293,8 +272,7 @@ pub(crate) fn require_own(
     let member = caller.member.as_ref();
     let own = member.is_some_and(|one| one.id == payout.creator);
     ensure(own || caller.has(Role::Operator), || {
-        let message = "Who proposed it or an operator changes it; others reject it or do not sign, or lift it by a child.";
-        denied("payout.creator", message)
+        denied(reason!("payout.creator"))
     })?;
     // Otherwise one operator could stop every refund, for ever.
     let is_of_peer = !own
@@ -302,11 +280,7 @@ pub(crate) fn require_own(
         && members::find(view.state, &payout.creator).is_some_and(|it| members::is_operator(&it));
     let is_paused = decided::require_running(view, FederationPart::Payouts).is_err();
     ensure(!is_of_peer || is_paused, || {
-        let message = format!(
-            "{} has proposed this payout. Another operator can change it only while payouts are paused.",
-            payout.creator
-        );
-        denied("payout.peer", message)
+        denied(reason!("payout.peer", creator = payout.creator))
     })
 }
 

@@ -9,6 +9,7 @@
 
 use std::collections::BTreeMap;
 
+use dctrl_proto::refusal::Reason;
 use dctrl_proto::v1::{
     ContractSplit, Genesis, MemberId, Payout, Refusal, Sats, Share, SignedSats, SiteId, SiteShares,
     Vend,
@@ -192,28 +193,24 @@ fn onto_tab(scope: &mut Scope<'_>, member_id: &MemberId) {
 /// Validates the shares in a genesis.
 pub(crate) fn check(genesis: &Genesis) -> Vec<Refusal> {
     let mut problems = Vec::new();
-    let mut wrong = |field: String, message: &str| {
-        problems.push(invalid("payout.shares", field, message));
+    let mut wrong = |field: String, reason: Reason| {
+        problems.push(invalid(field, reason));
     };
     let rows = rows(genesis);
     if rows.len() > SITES_MAX {
-        wrong(
-            "payouts.shares".to_owned(),
-            "At most 100 sites have shares.",
-        );
+        wrong("payouts.shares".to_owned(), reason!("payout.shares/sites"));
     }
     let network = address::network(genesis);
     let mut addresses: BTreeMap<&str, &str> = BTreeMap::new();
     for (number, row) in rows.iter().enumerate() {
         let at = format!("payouts.shares[{number}]");
         if rows[..number].iter().any(|before| before.site == row.site) {
-            wrong(format!("{at}.site"), "Each site has one row.");
+            wrong(format!("{at}.site"), reason!("payout.shares/duplicate"));
         }
         let sum: u64 = row.shares.iter().map(|one| u64::from(one.per_mille)).sum();
         let some = row.shares.iter().all(|share| share.per_mille > 0);
         if row.shares.len() > SHARES_MAX || !some || sum > WHOLE {
-            let message = "At most 20 shares of 1 or more, together at most 1000.";
-            wrong(format!("{at}.shares"), message);
+            wrong(format!("{at}.shares"), reason!("payout.shares/sum"));
         }
         for (place, share) in row.shares.iter().enumerate() {
             let at = format!("{at}.shares[{place}]");
@@ -223,16 +220,14 @@ pub(crate) fn check(genesis: &Genesis) -> Vec<Refusal> {
                 .iter()
                 .any(|one| one.member_id == *member);
             if !known || twice {
-                let message = "Each is a member of the genesis, and named once.";
-                wrong(format!("{at}.member_id"), message);
+                wrong(format!("{at}.member_id"), reason!("payout.shares/member"));
             }
             let payable = network
                 .as_ref()
                 .is_ok_and(|network| parse_address(&share.address, *network).is_ok());
             let before = addresses.insert(member.as_str(), share.address.as_str());
             if !payable || before.is_some_and(|other| other != share.address.as_str()) {
-                let message = "An address of the network, the same wherever the member is named.";
-                wrong(format!("{at}.address"), message);
+                wrong(format!("{at}.address"), reason!("payout.shares/address"));
             }
         }
     }

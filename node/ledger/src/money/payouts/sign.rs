@@ -8,7 +8,7 @@ use dctrl_wallet::{PartialSignature, check_returned, finish};
 
 use super::rules::{rules, signing};
 use super::{current, is_over};
-use crate::core::refuse::{ensure, exists, invalid, precond};
+use crate::core::refuse::{self, ensure, exists, invalid, precond};
 use crate::core::scope::{Scope, View};
 
 /// The signers whose signatures in `returned` are new, if nothing else in
@@ -28,23 +28,20 @@ pub(crate) fn signers(
     );
     ensure(!is_over(payout) && !buried, || {
         let state = payout.state().as_str_name();
-        precond(
-            "payout.state",
-            format!("Nothing is signed in state {state}."),
-        )
+        precond(reason!("payout.state/sign", state))
     })?;
     ensure(payout.sign_from_ms > 0, || {
-        precond("payout.approved", "The payout is not approved yet.")
+        precond(reason!("payout.approved/not_yet"))
     })?;
     ensure(payout.sign_from_ms <= view.time_ms, || {
         let wait_ms = payout.sign_from_ms - view.time_ms;
-        precond("payout.delay", format!("It may be signed in {wait_ms} ms."))
+        precond(reason!("payout.delay", wait_ms))
     })?;
     ensure(version.transaction.is_empty(), || {
-        exists("payout.complete", "The transaction has all its signatures.")
+        exists(reason!("payout.complete"))
     })?;
     let found = check_returned(&ordered(version), returned)
-        .map_err(|deviation| invalid(deviation.rule(), "psbt", deviation.to_string()))?;
+        .map_err(|deviation| refuse::psbt(&deviation))?;
     let copayers = signing(&rules(view.genesis), payout);
     let mut signers: BTreeMap<usize, PayoutSigner> = BTreeMap::new();
     for one in &found {
@@ -66,9 +63,7 @@ pub(crate) fn signers(
         .into_values()
         .filter(|signer| !has_signed(signer))
         .collect();
-    ensure(!fresh.is_empty(), || {
-        exists("payout.signed", "Whoever signed this has signed already.")
-    })?;
+    ensure(!fresh.is_empty(), || exists(reason!("payout.signed")))?;
     Ok(fresh)
 }
 
@@ -79,8 +74,10 @@ fn copayer<'c>(
     let mut all = copayers.iter().enumerate();
     let is = |copayer: &Copayer| copayer.fingerprint == one.fingerprint.as_bytes();
     all.find(|(_, copayer)| is(copayer)).ok_or_else(|| {
-        let message = format!("{} is no copayer's key.", one.fingerprint);
-        invalid("psbt.key", "psbt", message)
+        invalid(
+            "psbt",
+            reason!("psbt.key/copayer", fingerprint = one.fingerprint),
+        )
     })
 }
 

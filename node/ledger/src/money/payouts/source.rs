@@ -53,13 +53,11 @@ pub(crate) fn of(view: &View<'_>, propose: &PayoutPropose) -> Result<Source, Ref
         propose.consolidate || propose.sweep,
     ];
     ensure(ways.iter().filter(|way| **way).count() <= 1, || {
-        let message = "Name recipients, or pay refunds, or the split, or consolidate.";
-        invalid("payout.source", "recipients", message)
+        invalid("recipients", reason!("payout.source/choice"))
     })?;
     let owed = propose.refunds || propose.split;
     ensure(owed || propose.sats_max == Sats::ZERO, || {
-        let message = "Only of what is owed a part may be paid.";
-        invalid("payout.source", "sats_max", message)
+        invalid("sats_max", reason!("payout.source/partial"))
     })?;
     let mut spare = Spare::default();
     let owed = if propose.refunds {
@@ -73,27 +71,12 @@ pub(crate) fn of(view: &View<'_>, propose: &PayoutPropose) -> Result<Source, Ref
         });
     };
     ensure(!owed.is_empty() || spare.held_back == Sats::ZERO, || {
-        let message = format!(
-            "{} sats are asked for that never reached the wallet, and it cannot spare them. They can be \
-             paid once the operators have settled their debts: see `dctrl debts list`.",
-            spare.held_back
-        );
-        precond("payout.cover", message)
+        precond(reason!("payout.cover/debts", held_back = spare.held_back))
     })?;
     ensure(!owed.is_empty() || spare.not_final == Sats::ZERO, || {
-        let message = format!(
-            "{} sats have to wait until the payments behind them are final, and until their owners \
-             have paid for any that vanished.",
-            spare.not_final
-        );
-        precond("payout.not_final", message)
+        precond(reason!("payout.not_final", not_final = spare.not_final))
     })?;
-    ensure(!owed.is_empty(), || {
-        precond(
-            "payout.nothing",
-            "Nobody is owed anything that can be paid.",
-        )
-    })?;
+    ensure(!owed.is_empty(), || precond(reason!("payout.nothing/owed")))?;
     let mut source = Source {
         recipients: Vec::with_capacity(owed.len()),
         accounts: Vec::with_capacity(owed.len()),

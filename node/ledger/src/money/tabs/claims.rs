@@ -10,11 +10,10 @@ use crate::core::signatures::holds;
 /// Refuses a vend whose credit is nobody's claim.
 pub(crate) fn is_claim(vend: &Vend) -> Result<(), Refusal> {
     ensure(vend.member_id.is_empty(), || {
-        let message = "The vend is a member's; its credit is on the tab.";
-        precond("claim.member", message)
+        precond(reason!("claim.member"))
     })?;
     ensure(vend.redeemed_by.is_empty(), || {
-        exists("claim.redeemed", "The claim was redeemed before.")
+        exists(reason!("claim.redeemed"))
     })
 }
 
@@ -27,7 +26,6 @@ pub(crate) fn is_theirs(
 ) -> Result<(), Refusal> {
     let quoted = caller.member.is_some() && vend.quoted_by == caller.principal.encode();
     ensure(quoted || holds(&vend.claim_key, bytes, signature), || {
-        let message = "The claim code is not that of this vend.";
-        denied("claim.proof", message)
+        denied(reason!("claim.proof"))
     })
 }

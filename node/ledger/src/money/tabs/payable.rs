@@ -59,9 +59,7 @@ pub(super) fn require(
         }
     };
     ensure(!counts(view) || sats.0 <= most(), || {
-        let message =
-            format!("{member_id} has to ask you for this cash first, with tab.request_cash.");
-        denied("tab.unasked", message)
+        denied(reason!("tab.unasked", member_id))
     })
 }
 

@@ -16,7 +16,7 @@ use crate::money::tabs::{self, keys, records};
 pub fn tab(state: &dyn StateRead, member_id: &MemberId) -> Result<TabView, Refusal> {
     members::find(state, member_id)
         .map(|member| tabs::view(state, &member.id))
-        .ok_or_else(|| not_found("member", format!("There is no member {member_id}.")))
+        .ok_or_else(|| not_found(reason!("member/unknown", id = member_id)))
 }
 
 /// Checks that the reader may see a member's tab, without revealing whether it exists.

@@ -24,16 +24,11 @@ impl Action for CashCount {
         rights::machine(view.state, caller, Self::ACTION, &self.machine_id)?;
         let mut condition = conditions::of(view.state, &self.machine_id);
         let it = super::box_of(&mut condition, &self.currency)
-            .ok_or_else(|| exhausted("cash.currency", "A machine has four currencies at most."))?;
+            .ok_or_else(|| exhausted(reason!("cash.currency")))?;
         let difference = i64::from(self.counted).saturating_sub(it.inside);
         ensure(
             (difference == 0 && it.owed == 0) || !self.reason.trim_ascii().is_empty(),
-            || {
-                precond(
-                    "cash.reason",
-                    "Another sum was expected, or change is owed: give a reason.",
-                )
-            },
+            || precond(reason!("cash.reason")),
         )?;
         *it = CashBox {
             inside: self.left.into(),

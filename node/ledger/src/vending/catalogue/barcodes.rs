@@ -21,11 +21,7 @@ const UNKNOWN_MAX: usize = 16;
 
 pub(crate) fn check(field: &str, code: &str) -> Result<(), Refusal> {
     ensure(barcode(code).is_some(), || {
-        invalid(
-            "barcode.format",
-            field,
-            "A barcode has 4 to 32 digits, letters and dashes.",
-        )
+        invalid(field, reason!("barcode.format"))
     })
 }
 
@@ -71,11 +67,10 @@ fn require_unique(
                 .any(|code| product.barcodes.contains(code))
         })
         .map_or(Ok(()), |other| {
-            let message = format!(
-                "{} in machine {machine_id} has this barcode already.",
-                other.name
-            );
-            Err(invalid("barcode.taken", "barcodes", message))
+            Err(invalid(
+                "barcodes",
+                reason!("barcode.taken", name = other.name, machine_id),
+            ))
         })
 }
 
@@ -85,11 +80,7 @@ impl Action for ProductPackaging {
     fn check(&self) -> Result<(), Refusal> {
         ids::id("product_id", &self.product_id)?;
         ensure(self.barcodes.len() <= PER_PRODUCT_MAX, || {
-            invalid(
-                "barcode.count",
-                "barcodes",
-                format!("A product has at most {PER_PRODUCT_MAX} barcodes."),
-            )
+            invalid("barcodes", reason!("barcode.count", max = PER_PRODUCT_MAX))
         })?;
         self.barcodes
             .iter()
@@ -101,7 +92,7 @@ impl Action for ProductPackaging {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Product, Refusal> {
         let id = &self.product_id;
         let mut product = catalogue::product(view.state, id)
-            .ok_or_else(|| not_found("product", format!("There is no product {id}.")))?;
+            .ok_or_else(|| not_found(reason!("product/unknown", product = id)))?;
         if sites::exist(view.state) {
             owner::require(view.state, caller, id)?;
             require_all_sellers(view.state, caller, id)?;
@@ -109,13 +100,7 @@ impl Action for ProductPackaging {
         let fits = self.deposit.iter().all(|deposit| {
             matches!(&product.price, Some(Price::PriceFiat(price)) if price.currency == deposit.currency)
         });
-        ensure(fits, || {
-            invalid(
-                "product.deposit",
-                "deposit",
-                "The deposit has to be in the same currency as the price.",
-            )
-        })?;
+        ensure(fits, || invalid("deposit", reason!("product.deposit")))?;
         product.barcodes = self
             .barcodes
             .iter()

@@ -38,12 +38,7 @@ pub(super) fn require(
     };
     ensure(
         rights::tops(state, caller.member_id()?, Permission::Prices).contains(&owner.id),
-        || {
-            denied(
-                "product.site",
-                "This product is another site's: make one of your own.",
-            )
-        },
+        || denied(reason!("product.site")),
     )
 }
 

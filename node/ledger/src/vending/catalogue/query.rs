@@ -63,8 +63,7 @@ impl Cached for AllSlots {
 /// # Errors
 /// NOTFOUND.
 pub fn product(state: &dyn StateRead, id: &str) -> Result<ProductReply, Refusal> {
-    let product = super::product(state, id)
-        .ok_or_else(|| not_found("product", "There is no such product."))?;
+    let product = super::product(state, id).ok_or_else(|| not_found(reason!("product/no_such")))?;
     Ok(ProductReply {
         height: tables::meta(state).height,
         product: Some(product),

@@ -5,6 +5,7 @@
 
 use bitcoin::bech32::primitives::decode::CheckedHrpstring;
 use bitcoin::bech32::{Bech32, Fe32, Fe32IterExt};
+use dctrl_proto::refusal::Reason;
 use dctrl_proto::v1::Sats;
 
 /// The most that its checksum is made for, and more than a QR code on a machine holds well.
@@ -17,13 +18,14 @@ const HASH: usize = 52;
 /// The payment hash of an invoice for exactly `sats` on this network.
 ///
 /// # Errors
-/// What else it is, in a sentence.
-pub(super) fn payment_hash(text: &str, network: &str, sats: Sats) -> Result<Vec<u8>, &'static str> {
+/// What else it is.
+pub(super) fn payment_hash(text: &str, network: &str, sats: Sats) -> Result<Vec<u8>, Reason> {
     let plain = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit();
     if text.len() > CHARACTERS_MAX || !text.bytes().all(plain) {
-        return Err("An invoice has at most 1023 letters in lower case and digits.");
+        return Err(reason!("lightning.bolt11/characters"));
     }
-    let checked = CheckedHrpstring::new::<Bech32>(text).map_err(|_| "This is no invoice.")?;
+    let checked =
+        CheckedHrpstring::new::<Bech32>(text).map_err(|_| reason!("lightning.bolt11/format"))?;
     let prefix = match network {
         "bitcoin" => "lnbc",
         "regtest" => "lnbcrt",
@@ -36,13 +38,13 @@ pub(super) fn payment_hash(text: &str, network: &str, sats: Sats) -> Result<Vec<
         .strip_prefix(prefix)
         .and_then(pico_bitcoin);
     if asked != Some(u128::from(sats) * 10_000) {
-        return Err("The invoice is for another amount or network.");
+        return Err(reason!("lightning.bolt11/amount"));
     }
     let data = checked.data_part_ascii_no_checksum().iter();
     let data: Vec<Fe32> = data
         .filter_map(|one| Fe32::from_char(char::from(*one)).ok())
         .collect();
-    only_hash(&data).ok_or("An invoice has exactly one payment hash.")
+    only_hash(&data).ok_or_else(|| reason!("lightning.bolt11/hash_count"))
 }
 
 fn pico_bitcoin(amount: &str) -> Option<u128> {

@@ -20,7 +20,7 @@ pub(super) const TOO_NEAR: &str = "The payment would run out before it could be 
 
 pub(super) fn find(state: &dyn StateRead, id: &str) -> Result<LightningInvoice, Refusal> {
     tables::read(state, &keys::invoice(id))
-        .ok_or_else(|| not_found("lightning.invoice", format!("No invoice {id} is listed.")))
+        .ok_or_else(|| not_found(reason!("lightning.invoice/unknown", id)))
 }
 
 /// An invoice of the node that has signed.
@@ -31,7 +31,7 @@ pub(super) fn own(
 ) -> Result<LightningInvoice, Refusal> {
     let invoice = find(state, id)?;
     ensure(invoice.seat == caller.node(), || {
-        denied("lightning.node", "A node speaks of its own invoices only.")
+        denied(reason!("lightning.node"))
     })?;
     Ok(invoice)
 }
@@ -43,14 +43,14 @@ pub(super) fn require(invoice: &LightningInvoice, states: &[InvoiceState]) -> Re
             .state()
             .as_str_name()
             .trim_start_matches("INVOICE_STATE_");
-        precond("lightning.state", format!("The invoice is {state}."))
+        precond(reason!("lightning.state/other", state))
     })
 }
 
 /// Refuses a hash that was used: one payment would pay for two things.
 pub(super) fn require_fresh(state: &dyn StateRead, hash: &[u8]) -> Result<(), Refusal> {
     ensure(state.get(&keys::hash(hash)).is_none(), || {
-        exists("lightning.hash", "This payment hash was used before.")
+        exists(reason!("lightning.hash"))
     })
 }
 

@@ -103,34 +103,24 @@ pub(crate) fn check(state: &dyn StateRead, terms: &LightningTerms) -> Result<u32
     ids::id(at, &terms.operator_id)?;
     ensure(
         terms.sites.len() <= SITES_MAX && terms.debt_sats_max <= SATS_MAX,
-        || {
-            let message = format!("At most {SITES_MAX} sites, and 21 million bitcoin.");
-            invalid("lightning.terms", at, message)
-        },
+        || invalid(at, reason!("lightning.terms/limits", max = SITES_MAX)),
     )?;
     for site in &terms.sites {
         ids::text(at, site)?;
         let is_there =
             sites::find(state, site).is_some() || !sites::machines_at(state, site).is_empty();
-        ensure(is_there, || {
-            not_found("site", format!("There is no site {site}."))
-        })?;
+        ensure(is_there, || not_found(reason!("site/unknown", id = site)))?;
     }
     let operator = members::require(state, &terms.operator_id)?;
     ensure(
         terms.debt_sats_max == Sats::ZERO || members::is_operator(&operator),
-        || {
-            precond(
-                "lightning.operator",
-                format!("{} is no operator.", operator.id),
-            )
-        },
+        || precond(reason!("lightning.operator", id = operator.id)),
     )?;
     let roster = nodes::present(state).nodes;
     let named = roster.iter().find(|one| nodes::row(one).name == terms.node);
     named
         .map(|one| one.seat)
-        .ok_or_else(|| not_found("node", format!("There is no node {}.", terms.node)))
+        .ok_or_else(|| not_found(reason!("node/unknown", node = terms.node)))
 }
 
 /// Puts terms in force that [`check`] let pass.

@@ -54,13 +54,10 @@ pub(super) fn plan(
     let node = able
         .min_by_key(|node| !takers::serves(state, node, &home))
         .ok_or_else(|| {
-            let message = match top_up_sats_max(state) {
-                Sats::ZERO => "No node takes Lightning now: top up on the chain.".to_owned(),
-                most => format!(
-                    "Lightning takes {most} sats at most now: top up less, or on the chain."
-                ),
-            };
-            precond("lightning.room", message)
+            precond(match top_up_sats_max(state) {
+                Sats::ZERO => reason!("lightning.room/no_node"),
+                most => reason!("lightning.room/amount", most),
+            })
         })?;
     let life_ms = u64::from(view.policy().quote_ms).max(LIFE_MS);
     Ok(LightningInvoice {

@@ -60,10 +60,7 @@ pub(crate) fn require_open(view: &View<'_>, offer: &Offer) -> Result<Machine, Re
         && (is_site(&offer.site_id) || !is_site(&offer.to_site_id))
         && may(&offer.site_id)
         && may(&offer.to_site_id);
-    ensure(holds, || {
-        let message = "The machine or its sites have changed since this was offered.";
-        precond("offer.void", message)
-    })?;
+    ensure(holds, || precond(reason!("offer.void/machine")))?;
     Ok(machine)
 }
 

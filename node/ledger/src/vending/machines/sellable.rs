@@ -1,5 +1,6 @@
 //! Whether a machine, and which of its slots, can be sold from now.
 
+use dctrl_proto::refusal::Reason;
 use dctrl_proto::v1::{FederationPart, Machine, Refusal};
 
 use crate::core::decided;
@@ -21,9 +22,7 @@ pub(crate) fn require(view: &View<'_>, machine: &Machine) -> Result<(), Refusal>
     require_alive(view, machine)?;
     ensure(machine.queue.len() < QUEUE_MAX, || {
         let id = &machine.id;
-        let message =
-            format!("Machine {id} has {QUEUE_MAX} purchases waiting. Try again in a minute.");
-        exhausted("machine.queue", message)
+        exhausted(reason!("machine.queue", id, max = QUEUE_MAX))
     })
 }
 
@@ -31,28 +30,23 @@ pub(crate) fn require(view: &View<'_>, machine: &Machine) -> Result<(), Refusal>
 pub(crate) fn require_alive(view: &View<'_>, machine: &Machine) -> Result<(), Refusal> {
     let id = &machine.id;
     ensure(machine.enabled, || {
-        precond("machine.enabled", format!("Machine {id} is switched off."))
+        precond(reason!("machine.enabled", machine_id = id))
     })?;
     ensure(!machine.quarantined, || {
-        let message = format!("Machine {id} contradicted itself and waits for a reset.");
-        precond("machine.quarantined", message)
+        precond(reason!("machine.quarantined", id))
     })?;
     ensure(machine.heartbeat_at_ms > 0, || {
-        let message = format!("Machine {id} has not reported yet.");
-        precond("machine.heartbeat", message)
+        precond(reason!("machine.heartbeat/never", id))
     })?;
     ensure(!lease::is_silent(view, machine), || {
         let silent_ms = view.time_ms.saturating_sub(machine.heartbeat_at_ms);
-        let message = format!("Machine {id} has been silent for {silent_ms} ms.");
-        precond("machine.heartbeat", message)
+        precond(reason!("machine.heartbeat/silent", id, silent_ms))
     })?;
     ensure(machine.ready, || {
-        let message = format!("Machine {id} is not ready: {}.", machine.detail);
-        precond("machine.ready", message)
+        precond(reason!("machine.ready", id, why = machine.detail))
     })?;
     ensure(!waits_for_a_lost_receipt(view, machine), || {
-        let message = format!("Machine {id} owes the receipt of its last order.");
-        precond("machine.uncertain", message)
+        precond(reason!("machine.uncertain", id))
     })
 }
 
@@ -64,17 +58,16 @@ pub(crate) fn require_slot(machine: &Machine, slot: &str) -> Result<(), Refusal>
     };
     ensure(served.slots.iter().any(|one| one == slot), || {
         let (id, there) = (&machine.id, named(&served.slots));
-        let message = format!("Machine {id} cannot serve slot {slot}; its agent serves {there}.");
-        precond("slot.served", message)
+        precond(reason!("slot.served", id, slot, served = there))
     })
 }
 
-fn named(slots: &[String]) -> String {
+fn named(slots: &[String]) -> Reason {
     let first = slots[..slots.len().min(NAMED_MAX)].join(", ");
     match slots.len() {
-        0 => "none".to_owned(),
-        1..=NAMED_MAX => first,
-        count => format!("{first} and {} more", count - NAMED_MAX),
+        0 => reason!("part/slots_none"),
+        1..=NAMED_MAX => reason!("part/slots_all", slots = first),
+        count => reason!("part/slots_some", slots = first, more = count - NAMED_MAX),
     }
 }
 

@@ -28,7 +28,7 @@ pub(crate) fn priced(
     let price = product
         .price
         .as_ref()
-        .ok_or_else(|| precond("product.price", "The product has no price."))?;
+        .ok_or_else(|| precond(reason!("product.price/missing")))?;
     let mut price_sats = costs::in_sats(view, price)?;
     let mut promoted = Promoted::No;
     if caller.member_id().is_ok_and(|own| own == member_id) {

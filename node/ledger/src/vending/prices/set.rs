@@ -1,6 +1,7 @@
 //! `prices.set`: make, change or remove a price list.
 
 use dctrl_proto::action::Payload;
+use dctrl_proto::refusal::Reason;
 use dctrl_proto::v1::{PriceList, PriceListSet, Refusal};
 
 use crate::StateRead;
@@ -18,10 +19,8 @@ use crate::vending::{catalogue, prices};
 const LISTS_MAX: usize = 20;
 const PRICES_MAX: usize = 500;
 
-fn rule(holds: bool, field: &str, message: &str) -> Result<(), Refusal> {
-    ensure(holds, || {
-        invalid("prices.list", format!("list.{field}"), message)
-    })
+fn rule(holds: bool, field: &str, reason: Reason) -> Result<(), Refusal> {
+    ensure(holds, || invalid(format!("list.{field}"), reason))
 }
 
 fn collide(one: &PriceList, other: &PriceList) -> bool {
@@ -38,7 +37,7 @@ fn require_known(state: &dyn StateRead, list: &PriceList) -> Result<(), Refusal>
         rule(
             is_known,
             &format!("prices[{at}].product_id"),
-            &format!("There is no product {}.", one.product_id),
+            reason!("prices.list/product", product_id = one.product_id),
         )?;
         one.price.iter().try_for_each(|price| {
             costs::require_known(state, &format!("list.prices[{at}].price"), price)
@@ -61,12 +60,12 @@ impl Action for PriceListSet {
         rule(
             list.percent_off <= most,
             "percent_off",
-            "Up to 99 percent, and only for a class of members.",
+            reason!("prices.list/discount"),
         )?;
         rule(
             list.prices.len() <= PRICES_MAX,
             "prices",
-            &format!("A list has {PRICES_MAX} prices at most."),
+            reason!("prices.list/size", max = PRICES_MAX),
         )?;
         let mut seen = std::collections::BTreeSet::new();
         for (at, one) in list.prices.iter().enumerate() {
@@ -74,7 +73,7 @@ impl Action for PriceListSet {
             rule(
                 seen.insert(&one.product_id),
                 &format!("prices[{at}].product_id"),
-                "Each product has one price.",
+                reason!("prices.list/duplicate"),
             )?;
             costs::check(&format!("list.prices[{at}].price"), one.price.as_ref())?;
         }
@@ -89,19 +88,15 @@ impl Action for PriceListSet {
             .partition(|one| one.id == list.id);
         let before = same.pop().unwrap_or_default();
         ensure(self.expected_version == before.version, || {
-            aborted(
+            aborted(reason!(
                 "prices.version",
-                format!(
-                    "The list is at version {}, not {}.",
-                    before.version, self.expected_version
-                ),
-            )
+                version = before.version,
+                expected_version = self.expected_version
+            ))
         })?;
         list.version = before.version + 1;
         if list.removed {
-            ensure(before.version > 0, || {
-                not_found("prices", "There is no such price list.")
-            })?;
+            ensure(before.version > 0, || not_found(reason!("prices")))?;
             return Ok(PriceList {
                 version: list.version,
                 removed: true,
@@ -109,10 +104,7 @@ impl Action for PriceListSet {
             });
         }
         ensure(others.len() < LISTS_MAX, || {
-            exhausted(
-                "prices.count",
-                format!("A site has {LISTS_MAX} price lists at most: remove an old one."),
-            )
+            exhausted(reason!("prices.count", max = LISTS_MAX))
         })?;
         let today = club_records::zone(state, &list.site_id)
             .day(view.time_ms)
@@ -127,19 +119,18 @@ impl Action for PriceListSet {
         rule(
             list.from_on >= today || list.from_on == before.from_on,
             "from_on",
-            &format!("That is past: today is {today}."),
+            reason!("prices.list/past", today),
         )?;
         rule(
             list.until_on.is_empty() || list.from_on <= list.until_on,
             "until_on",
-            "It would end before it begins.",
+            reason!("prices.list/end"),
         )?;
         if let Some(other) = others.iter().find(|other| collide(&list, other)) {
-            let message = format!(
-                "The list {} is for the same class and the same days.",
-                other.id
-            );
-            return Err(invalid("prices.overlap", "list.from_on", message));
+            return Err(invalid(
+                "list.from_on",
+                reason!("prices.overlap", id = other.id),
+            ));
         }
         require_known(state, &list)?;
         Ok(list)

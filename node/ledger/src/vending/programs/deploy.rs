@@ -1,13 +1,14 @@
 //! The decision on a new version.
 
 use dctrl_proto::program::digest;
+use dctrl_proto::refusal::Reason;
 use dctrl_proto::v1::{MemberId, Program, ProgramDeploy, ProgramTerms, ProgramVersion, Refusal};
 use dctrl_proto::webhook::check_url;
 use dctrl_wasm::{Entry, Module};
 
 use super::{PROGRAMS, at, check_ids, find, module_key, start};
 use crate::StateRead;
-use crate::core::refuse::{ensure, exhausted, invalid, not_found};
+use crate::core::refuse::{self, ensure, exhausted, invalid, not_found};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::sites;
@@ -27,61 +28,55 @@ pub(crate) fn check(state: &dyn StateRead, deploy: &ProgramDeploy) -> Result<Vec
         terms,
     } = deploy;
     check_ids(site_id, id)?;
-    let module = Module::new(module)
-        .map_err(|unfit| invalid("program.module", "module", unfit.to_string()))?;
+    let module = Module::new(module).map_err(|unfit| refuse::module(&unfit))?;
     let entries = module.entries();
     check_terms(
         &terms.clone().unwrap_or_default(),
         entries.contains(&Entry::OffChain),
     )?;
-    sites::find(state, site_id)
-        .ok_or_else(|| not_found("site", format!("There is no site {site_id}.")))?;
+    sites::find(state, site_id).ok_or_else(|| not_found(reason!("site/unknown", id = site_id)))?;
     let has_room = || {
         at(state, site_id).len() < AT_A_SITE_MAX && tables::walk(state, PROGRAMS).count() < ALL_MAX
     };
     ensure(find(state, site_id, id).is_ok() || has_room(), || {
-        exhausted(
+        exhausted(reason!(
             "program.count",
-            format!("A site has {AT_A_SITE_MAX} programs at most, and a federation {ALL_MAX}."),
-        )
+            at_a_site_max = AT_A_SITE_MAX,
+            all_max = ALL_MAX
+        ))
     })?;
     Ok(entries)
 }
 
 fn check_terms(terms: &ProgramTerms, has_off_chain: bool) -> Result<(), Refusal> {
-    let require = |holds, field: &str, message: &str| {
-        ensure(holds, || {
-            invalid("program.terms", format!("terms.{field}"), message)
-        })
+    let require = |holds, field: &str, reason: Reason| {
+        ensure(holds, || invalid(format!("terms.{field}"), reason))
     };
     require(
         (1..=100).contains(&terms.percent_min),
         "percent_min",
-        "The lowest price is 1 to 100 % of the list price.",
+        reason!("program.terms/lowest"),
     )?;
     require(
         (100..=1000).contains(&terms.percent_max),
         "percent_max",
-        "The highest price is 100 to 1000 % of the list price.",
+        reason!("program.terms/highest"),
     )?;
     let runs = (10..=86_400).contains(&terms.every_s) && has_off_chain;
     require(
         runs || terms.every_s == 0,
         "every_s",
-        "A module with `beside` runs every 10 seconds to 24 hours, or never.",
+        reason!("program.terms/interval"),
     )?;
     require(
         terms.urls.len() <= URLS_MAX && (runs || terms.urls.is_empty()),
         "urls",
-        "Only what runs beside the chain has URLs, and eight at most.",
+        reason!("program.terms/urls"),
     )?;
-    terms.urls.iter().try_for_each(|url| {
-        require(
-            check_url(url).is_ok(),
-            "urls",
-            "A URL begins with https://, is of ASCII, and has no password.",
-        )
-    })
+    terms
+        .urls
+        .iter()
+        .try_for_each(|url| require(check_url(url).is_ok(), "urls", reason!("program.terms/url")))
 }
 
 pub(crate) fn carry_out(scope: &mut Scope<'_>, deploy: &ProgramDeploy, proposed_by: &MemberId) {

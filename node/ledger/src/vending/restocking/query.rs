@@ -89,11 +89,11 @@ pub fn pick_list(
         ("", id) => routes
             .iter()
             .find(|route| route.id == id)
-            .ok_or_else(|| not_found("route", "You have no such route."))?
+            .ok_or_else(|| not_found(reason!("route/not_yours")))?
             .machine_ids
             .clone(),
         (id, _) if own.contains_key(id) => vec![id.into()],
-        _ => return Err(not_found("machine", "You fill no such machine.")),
+        _ => return Err(not_found(reason!("machine/not_yours"))),
     };
     let (mut list, mut slots) = (
         PickList {

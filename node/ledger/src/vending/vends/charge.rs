@@ -31,10 +31,10 @@ pub(crate) fn plan(
         .as_ref()
         .and_then(|price| unit.value(view, price));
     let usual = usual.ok_or_else(|| {
-        precond(
-            "account.price",
-            format!("This product has no price in {}.", terms.currency),
-        )
+        precond(reason!(
+            "account.price/this_product",
+            currency = terms.currency
+        ))
     })?;
     let (own, promoted) = Own::new(view, site_id, member_id).price_in(view, unit, offered, usual);
     let amount = own.map_or(usual, |(_, amount)| amount);

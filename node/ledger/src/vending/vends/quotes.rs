@@ -25,8 +25,7 @@ pub(crate) fn require_room(
     let own = keys::open_quotes_of(machine_id, &caller.principal.encode());
     let open = view.state.scan(&own, None, OPEN_PER_CALLER_MAX).len();
     ensure(open < OPEN_PER_CALLER_MAX, || {
-        let message = format!("You have {open} unpaid quotes of {machine_id}. Pay or wait.");
-        exhausted("vend.open_quotes", message)
+        exhausted(reason!("vend.open_quotes", open, machine_id))
     })
 }
 

@@ -109,7 +109,8 @@ fn rent_in_a_currency_waits_for_a_fresh_rate() {
     all.sleep_to("2027-02-01", 5);
     let waiting = all.contract(&id);
     assert!(
-        waiting.owed_sats == Sats::ZERO && waiting.trouble.contains("no fresh price"),
+        waiting.owed_sats == Sats::ZERO
+            && dctrl_proto::refusal::recorded_words(&waiting.trouble).contains("no fresh price"),
         "{waiting:?}"
     );
     all.now_ms += crate::clubs::HOUR - 1_000;

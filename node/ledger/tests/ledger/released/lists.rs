@@ -7,13 +7,6 @@ use super::format::{Step, path};
 use super::player::{Played, Player};
 use super::sources::{Literal, literals};
 
-/// How the code ends that stands before an error code.
-#[rustfmt::skip]
-const BEFORE_A_CODE: [&str; 10] = [
-    "invalid(", "unauth(", "denied(", "not_found(", "exists(", "precond(", "aborted(",
-    "exhausted(", "unavailable(", "ended(",
-];
-
 /// Code that leads up to text for programmers.
 #[rustfmt::skip]
 const NOT_FOR_BLOCKS: [&str; 8] = [
@@ -59,8 +52,16 @@ fn save(version: u32, ending: &str, lines: &[String]) {
 fn code_list(version: u32, literals: &[Literal], coverage: &Coverage) -> Vec<String> {
     let mut reasons = codes(version - 1);
     reasons.extend(codes(version));
-    let found = literals.iter().filter(|it| is_code(it)).map(|it| &it.text);
-    let all: BTreeSet<&String> = found.chain(&coverage.codes).chain(reasons.keys()).collect();
+    let keys = literals.iter().filter(|it| is_reason(it));
+    let found = keys
+        .filter_map(|it| it.text.split('/').next())
+        .filter(|code| *code != "part");
+    let found = Vec::from_iter(found.map(str::to_owned));
+    let all: BTreeSet<&String> = found
+        .iter()
+        .chain(&coverage.codes)
+        .chain(reasons.keys())
+        .collect();
     let mut lines =
         vec!["# Error codes. One that no history reaches is followed by the reason.".into()];
     for code in all {
@@ -82,7 +83,7 @@ fn literal_list(
     let (mut reached, mut unreached) = (BTreeSet::new(), BTreeSet::new());
     let mut listed = BTreeMap::<&str, Vec<&str>>::new();
     for literal in &literals {
-        let is_listed = if is_code(literal) {
+        let is_listed = if is_reason(literal) {
             !coverage.codes.contains(&literal.text)
         } else if let Some(parts) = sentence(&literal.text) {
             let is_reached = texts.iter().any(|text| matches(&parts, text));
@@ -141,16 +142,9 @@ fn has_words(text: &str) -> bool {
     text.as_bytes().windows(3).any(is_word)
 }
 
-fn is_code(literal: &Literal) -> bool {
-    let Literal { text, before, file } = literal;
-    let last = before.rsplit('(').next().unwrap();
-    let is_argument = BEFORE_A_CODE.iter().any(|call| before.ends_with(call))
-        || (last.starts_with("RefusalCode::") && last.matches(',').count() == 1)
-        || (file.ends_with("deviation.rs") && text.starts_with("psbt."));
-    is_argument
-        && text
-            .bytes()
-            .all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'.' | b'_'))
+/// Whether it is a key of the catalogue of refusals.
+fn is_reason(literal: &Literal) -> bool {
+    literal.before.ends_with("reason!(")
 }
 
 fn is_for_blocks(literal: &Literal) -> bool {

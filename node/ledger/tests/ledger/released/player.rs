@@ -82,7 +82,7 @@ impl Player {
             apply(&self.state, &block)
         };
         self.change(&applied.changes);
-        let receipts = applied.receipts.iter().map(Message::encode_to_vec);
+        let receipts = applied.receipts.iter().map(stored);
         let roster = applied.next_roster.iter().map(Message::encode_to_vec);
         let deadline = applied.next_deadline_ms.map(|ms| ms.to_le_bytes().to_vec());
         Played {
@@ -107,7 +107,7 @@ impl Player {
             }
         };
         let receipts: Vec<Receipt> = signed.iter().map(answer).collect();
-        let encoded: Vec<Vec<u8>> = receipts.iter().map(Message::encode_to_vec).collect();
+        let encoded: Vec<Vec<u8>> = receipts.iter().map(stored).collect();
         Played {
             hash: hash(&[&encoded]),
             receipts,
@@ -130,6 +130,10 @@ impl Played {
             ..step
         }
     }
+}
+
+fn stored(receipt: &Receipt) -> Vec<u8> {
+    receipt.clone().without_words().encode_to_vec()
 }
 
 /// Each list and each part is hashed behind its length, so that nothing can move between them.

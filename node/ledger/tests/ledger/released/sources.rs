@@ -23,9 +23,22 @@ pub(super) struct Literal {
 
 /// All string literals outside of comments and unit tests.
 pub(super) fn literals() -> Vec<Literal> {
+    let mut literals = Vec::new();
+    for (file, code) in files() {
+        literals.extend(scan(&code).into_iter().map(|(before, text)| Literal {
+            file: file.clone(),
+            text,
+            before,
+        }));
+    }
+    literals
+}
+
+/// Each file's path from the root of the repository, and its code without unit tests.
+pub(super) fn files() -> Vec<(String, String)> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let mut paths: Vec<PathBuf> = FOLDERS.iter().map(|folder| root.join(folder)).collect();
-    let mut literals = Vec::new();
+    let mut files = Vec::new();
     while let Some(path) = paths.pop() {
         if path.file_stem().is_some_and(|stem| stem == "tests") {
             continue;
@@ -36,14 +49,10 @@ pub(super) fn literals() -> Vec<Literal> {
             let source = std::fs::read_to_string(&path).unwrap();
             let code = source.split("#[cfg(test)]\nmod tests {").next().unwrap();
             let file = path.strip_prefix(&root).unwrap().to_string_lossy();
-            literals.extend(scan(code).into_iter().map(|(before, text)| Literal {
-                file: file.to_string(),
-                text,
-                before,
-            }));
+            files.push((file.to_string(), code.to_owned()));
         }
     }
-    literals
+    files
 }
 
 /// Each literal of a source file, behind the code that leads up to it.

@@ -23,14 +23,13 @@ const WRITTEN_ELSEWHERE: [&str; 5] = [
     "summary-",
 ];
 
-/// The code whose refusals can reach a page.
-const REFUSING_FOLDERS: [&str; 8] = [
+/// The code whose refusals can reach a page, and are not in the catalogue.
+const REFUSING_FOLDERS: [&str; 7] = [
     "node/api/src",
     "node/common/auth/src",
     "node/common/http/src",
     "node/engine/src",
     "node/hosting/src",
-    "node/ledger/src",
     "node/vault/src",
     "proto/src",
 ];
@@ -171,6 +170,12 @@ fn refusals() -> Texts {
             {
                 all.entry(code).or_default().extend(english(before, after));
             }
+        }
+    }
+    for (key, text) in dctrl_proto::refusal::catalogue::ENGLISH.iter() {
+        let code = key.split('/').next().filter(|code| *code != "part");
+        if let Some(code) = code {
+            all.entry(code).or_default().insert((*text).to_owned());
         }
     }
     let message = |(code, sentences): (&str, BTreeSet<String>)| {

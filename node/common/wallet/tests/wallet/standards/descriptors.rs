@@ -198,7 +198,13 @@ fn a_wallet_with_steps_that_nobody_can_derive_is_refused() {
         let text = Descriptor::<DescriptorPublicKey>::from_str(&body).unwrap();
         let problems = refused(&text.to_string());
         assert!(
-            matches!(&problems[..], [WalletError::Key { number: 2, fault }] if fault.contains("hardened")),
+            matches!(
+                &problems[..],
+                [WalletError::Key {
+                    number: 2,
+                    fault: dctrl_wallet::KeyFault::Hardened
+                }]
+            ),
             "{what}: {problems:?}"
         );
     }

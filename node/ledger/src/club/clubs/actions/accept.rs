@@ -34,10 +34,7 @@ fn membership(view: &View<'_>, offer: &Offer) -> Result<Plan, Refusal> {
     let terms = set.terms.clone().unwrap_or_default();
     let is_as_offered = crate::club::clubs::price(&club, &terms.plan_id).plan == offer.plan
         && (&club.currency, club.decimals) == (&offer.currency, offer.decimals);
-    ensure(is_as_offered, || {
-        let message = "The club has changed its price since this offer. Ask for a new one.";
-        precond("offer.void", message)
-    })?;
+    ensure(is_as_offered, || precond(reason!("offer.void/price")))?;
     let today = club.clocks().day(view.time_ms).to_string();
     set.billed_from = set.billed_from.max(today);
     // What the club has typed never takes the place of the member's own details.
@@ -59,8 +56,7 @@ impl Action for OfferAccept {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let offer = offers::find(view.state, caller.member_id()?, &self.offer_id)?;
         ensure(caller.has_admin_key(), || {
-            let message = "An offer takes a key without limits, or one for the desk.";
-            denied("key.limited", message)
+            denied(reason!("key.limited/offer"))
         })?;
         if !offer.machine_id.is_empty() {
             let machine = moves::require_open(view, &offer)?;
@@ -72,17 +68,14 @@ impl Action for OfferAccept {
                 members::find(view.state, by).is_some_and(|one| members::is_operator(&one));
             ensure(
                 is_operator && people::home(view.state, &offer.member_id).is_empty(),
-                || precond("offer.void", format!("{by} can no longer set your limits.")),
+                || precond(reason!("offer.void/limits", by)),
             )?;
             let limits = Limits::new(view, set, by.clone())?;
             return Ok((offer, Plan::Limits(limits)));
         }
         ensure(
             rights::has_while_active(view.state, by, site_id, Permission::People),
-            || {
-                let message = format!("{by}, who made this offer, no longer speaks for {site_id}.");
-                precond("offer.void", message)
-            },
+            || precond(reason!("offer.void/maker", by, site_id)),
         )?;
         let plan = match offer.membership {
             Some(_) => membership(view, &offer)?,

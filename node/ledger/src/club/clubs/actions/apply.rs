@@ -23,7 +23,7 @@ use crate::identity::{club_records, members, responsibility};
 /// the list of another's club. They count until a club accepts them or they apply at home.
 pub(super) static ELSEWHERE: Quota = Quota {
     things: "applicants to other clubs",
-    rule: "membership.applicants",
+    reason: |max| reason!("membership.applicants", max),
     max: 500,
     binds_sole_operator: false,
 };
@@ -43,19 +43,14 @@ pub(super) fn plan(
 ) -> Result<Membership, Refusal> {
     let mut membership = clubs::at(state, id, &club.site_id)?;
     ensure(!membership.standing().runs(), || {
-        exists("membership", "You are a member there already.")
+        exists(reason!("membership/exists"))
     })?;
     ensure(membership.standing() != Standing::Banned, || {
-        denied("membership.banned", "This club has banned you.")
+        denied(reason!("membership.banned"))
     })?;
     ensure(
         club.plan(plan_id).is_none_or(|plan| !plan.is_hidden),
-        || {
-            denied(
-                "club.plan_hidden",
-                "Only the board can give somebody this plan.",
-            )
-        },
+        || denied(reason!("club.plan_hidden")),
     )?;
     let terms = MembershipTerms {
         plan_id: plan_id.to_owned(),

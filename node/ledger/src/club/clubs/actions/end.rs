@@ -99,12 +99,7 @@ fn require_unused(state: &dyn StateRead, membership: &Membership) -> Result<(), 
         && membership.coming_sats + money::credit_sats(state, id) == Sats::ZERO
         && !invoices::newest(state, membership).any(|one| is_part_paid(&one))
         && members::find(state, id).is_some_and(|one| !members::has_signed_in(state, &one));
-    ensure(is_unused, || {
-        precond(
-            "membership.mistake",
-            "They have paid, signed in or been changed since the import. Give notice instead.",
-        )
-    })
+    ensure(is_unused, || precond(reason!("membership.mistake")))
 }
 
 /// Ends a membership as if it had never begun.
@@ -238,17 +233,11 @@ impl Action for MembershipEnd {
     fn check(&self) -> Result<(), Refusal> {
         ensure(
             u8::from(self.ban) + u8::from(self.withdraw) + u8::from(self.mistake) <= 1,
-            || {
-                invalid(
-                    "membership.end",
-                    "withdraw",
-                    "A ban ends by membership.set.",
-                )
-            },
+            || invalid("withdraw", reason!("membership.end/ban")),
         )?;
         ensure(
             self.last_on.is_empty() || !(self.ban || self.withdraw || self.mistake),
-            || invalid("membership.end", "last_on", "Only a notice has a last day."),
+            || invalid("last_on", reason!("membership.end/last_day")),
         )?;
         ids::day_or_none("last_on", &self.last_on)?;
         ids::id("member_id", &self.member_id)
@@ -262,7 +251,7 @@ impl Action for MembershipEnd {
         let mut membership = club_records::membership(view.state, &self.member_id)?;
         club_records::require_unreleased(&membership)?;
         ensure(self.ban || !membership.standing().has_ended(), || {
-            precond("membership.ended", "It has ended already.")
+            precond(reason!("membership.ended"))
         })?;
         if !self.ban {
             contracts::membership::require_none(view.state, &self.member_id, &membership.site_id)?;
@@ -288,10 +277,7 @@ impl Action for MembershipEnd {
             &mut membership.club_notice
         };
         ensure(*given || !self.withdraw, || {
-            denied(
-                "membership.notice",
-                "Only who has given a notice takes it back.",
-            )
+            denied(reason!("membership.notice"))
         })?;
         *given = !self.withdraw;
         Ok(membership)

@@ -4,15 +4,14 @@ use dctrl_proto::action::Payload;
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{
     Club, ImportMark, MailKind, Member, MemberEvent, MemberId, MemberStatus, Membership,
-    MembershipSet, MembershipTerms, Offer, Refusal, RefusalCode, SealedDetails, SiteId, SiteMember,
-    Standing,
+    MembershipSet, MembershipTerms, Offer, Refusal, SealedDetails, SiteId, SiteMember, Standing,
 };
 
 use crate::StateRead;
 use crate::club::clubs::{self, terms};
 use crate::club::{changes, contracts, dues, member_records::history};
 use crate::core::caller::Caller;
-use crate::core::refuse::{denied, ensure, precond};
+use crate::core::refuse::{denied, ensure, exists, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
@@ -43,15 +42,10 @@ fn require_own(state: &dyn StateRead, caller: &Caller, set: &MembershipSet) -> R
         return Ok(());
     };
     ensure(!set.only_new, || {
-        Refusal::field(
-            RefusalCode::Exists,
-            "member.id",
-            "member_id",
-            "Somebody has this id already.",
-        )
+        exists(reason!("member.id/taken")).at("member_id")
     })?;
     ensure(!suspension::has_left(state, &member, &set.site_id), || {
-        precond("member.status", "They have left the federation.")
+        precond(reason!("member.status/left"))
     })?;
     let before = club_records::membership(state, id).ok();
     if before
@@ -61,19 +55,13 @@ fn require_own(state: &dyn StateRead, caller: &Caller, set: &MembershipSet) -> R
         return Ok(());
     }
     ensure(before.is_none_or(|one| one.site_id == set.site_id), || {
-        denied(
-            "membership.site",
-            "Who is or was in another club applies first.",
-        )
+        denied(reason!("membership.site/was_elsewhere"))
     })?;
     rights::require_at_home(state, caller, MembershipSet::ACTION, id)?;
     let reads_anew = persons::person(state, id).details.is_some()
         && club_records::site_of(state, id) != set.site_id;
     ensure(!reads_anew || caller.member_id()? == id, || {
-        denied(
-            "membership.site",
-            "Who has given personal data elsewhere applies first.",
-        )
+        denied(reason!("membership.site/data_elsewhere"))
     })?;
     persons::require_no_peer(state, caller, id)
 }
@@ -138,19 +126,11 @@ pub(in crate::club::clubs) fn begin(
         .unwrap_or(today);
     let billed = Day::parse(&set.billed_from).unwrap_or(today).max(joined);
     ensure(today.until(billed).abs() <= 366, || {
-        precond(
-            "membership.billed_from",
-            "Billing begins within a year of today.",
-        )
+        precond(reason!("membership.billed_from/range"))
     })?;
     ensure(
         billed >= today || membership.standing() != Standing::Applied,
-        || {
-            precond(
-                "membership.billed_from",
-                "Who has applied is not billed for the past.",
-            )
-        },
+        || precond(reason!("membership.billed_from/applicant")),
     )?;
     membership.joined_on = joined.to_string();
     // No day is billed twice.
@@ -268,14 +248,7 @@ fn plan_membership(
     let joined = &membership.joined_on;
     ensure(
         joined.is_empty() || set.joined_on.is_empty() || *joined == set.joined_on,
-        || {
-            Refusal::field(
-                RefusalCode::Precond,
-                "membership.fixed",
-                "joined_on",
-                format!("They have joined on {joined}, and that stays."),
-            )
-        },
+        || precond(reason!("membership.fixed", joined)).at("joined_on"),
     )?;
     let mut at_site = None;
     if !membership.standing().runs() {

@@ -15,10 +15,7 @@ const MEMBERSHIPS_MAX: usize = 100;
 fn guard(set: &MembershipSet, view: &View<'_>, caller: &Caller) -> Result<Plan, Refusal> {
     let plan = set.guard(view, caller)?;
     ensure(matches!(plan, Plan::Enrol(_)), || {
-        precond(
-            "membership.needs_consent",
-            "This person has to agree first. Offer them the membership on its own.",
-        )
+        precond(reason!("membership.needs_consent"))
     })?;
     Ok(plan)
 }
@@ -33,24 +30,12 @@ impl Action for MembershipSetMany {
     fn check(&self) -> Result<(), Refusal> {
         ensure(
             (1..=MEMBERSHIPS_MAX).contains(&self.memberships.len()),
-            || {
-                invalid(
-                    "membership.many",
-                    "memberships",
-                    "Give 1 to 100 memberships.",
-                )
-            },
+            || invalid("memberships", reason!("membership.many")),
         )?;
         // The names of their groups are encrypted for this site.
         ensure(
             self.memberships.iter().all(|it| it.site_id == self.site_id),
-            || {
-                invalid(
-                    "membership.same_club",
-                    "memberships",
-                    "All memberships must be in the same club.",
-                )
-            },
+            || invalid("memberships", reason!("membership.same_club")),
         )?;
         self.memberships.iter().try_for_each(Action::check)
     }

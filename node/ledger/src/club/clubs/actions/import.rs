@@ -65,11 +65,7 @@ fn check_invoice(invoice: &ImportedInvoice) -> Result<(), Refusal> {
         && invoice.tax_tenths < 10
         && (DuesState::Issued..=DuesState::Locked).contains(&invoice.stage());
     ensure(is_sound, || {
-        invalid(
-            "membership.import",
-            "open",
-            "An open invoice has an amount, a period and a stage.",
-        )
+        invalid("open", reason!("membership.import/invoice"))
     })
 }
 
@@ -83,7 +79,7 @@ fn require_near(today: Day, import: &MembershipImport, set: &MembershipSet) -> R
     let ends_soon = |one: &ImportedInvoice| today.until(dues::day(&one.to_on)) <= BILLED_DAYS_MAX;
     ensure(
         days.filter_map(|day| Day::parse(day)).all(is_near) && import.open.iter().all(ends_soon),
-        || precond("membership.import", "A day is too far from today."),
+        || precond(reason!("membership.import/day")),
     )
 }
 
@@ -101,10 +97,7 @@ fn membership(
     // Anybody can apply, but an applicant has no invoice with that reference yet.
     let gives_way = |one: &Membership| one.next_on.is_empty();
     ensure(holder.as_ref().is_none_or(gives_way), || {
-        exists(
-            "membership.import",
-            "Somebody in this club has this reference already.",
-        )
+        exists(reason!("membership.import/reference"))
     })?;
     let billed = Day::parse(&set.billed_from).unwrap_or(today);
     let mut membership = clubs::at(view.state, &set.member_id, &set.site_id)?;
@@ -163,11 +156,7 @@ impl Action for MembershipImport {
             && (self.standing() != Standing::Unspecified
                 || (self.open.is_empty() && self.credit_amount == 0));
         ensure(is_sound, || {
-            invalid(
-                "membership.import",
-                "membership",
-                "No federation can have had such a membership.",
-            )
+            invalid("membership", reason!("membership.import/impossible"))
         })
     }
 
@@ -176,10 +165,10 @@ impl Action for MembershipImport {
         rights::site(state, caller, Self::ACTION, &set.site_id)?;
         let club = club_records::require(state, &set.site_id)?;
         ensure(members::find(state, &set.member_id).is_none(), || {
-            exists("member.id", "Somebody has this id already.")
+            exists(reason!("member.id/taken"))
         })?;
         ensure(!club.currency.is_empty() || self.credit_amount == 0, || {
-            precond("membership.import", "Credit in bitcoin cannot be imported.")
+            precond(reason!("membership.import/bitcoin"))
         })?;
         let is_guest = self.standing() == Standing::Unspecified;
         // Guests count towards no club's size, so one is taken only where a member would be.

@@ -48,19 +48,11 @@ impl Action for MembershipRequest {
         custodians::require_named(state, caller, Some(&club))?;
         decided::require_running(view, FederationPart::SignIns)?;
         ensure(members::find(state, &self.member_id).is_none(), || {
-            exists(
-                "membership.requested",
-                "This application has been sent already.",
-            )
+            exists(reason!("membership.requested"))
         })?;
         ensure(
             !clubs::page(state, site_id).closed && !rights::is_private(state, site_id),
-            || {
-                precond(
-                    "club.closed",
-                    "This club takes no applications at the moment.",
-                )
-            },
+            || precond(reason!("club.closed")),
         )?;
         ensure(
             cap().allows(
@@ -69,12 +61,7 @@ impl Action for MembershipRequest {
                 view.time_ms,
                 Sats(1),
             ),
-            || {
-                exhausted(
-                    "club.applications",
-                    "This club has had too many applications today. Try again tomorrow.",
-                )
-            },
+            || exhausted(reason!("club.applications")),
         )?;
         members::require_unheld(state, &self.key)?;
         former_keys::require_own(view, &self.key, &Principal::Member(self.member_id.clone()))?;

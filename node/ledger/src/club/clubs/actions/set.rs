@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::calendar::Zone;
+use dctrl_proto::refusal::Reason;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{Club, ClubSet, DuesPlan, Refusal};
 
@@ -23,10 +24,8 @@ use crate::vending::prices;
 const NAMED_MAX: usize = 32;
 const REMINDERS_MAX: usize = 8;
 
-fn rule(holds: bool, field: &str, message: &str) -> Result<(), Refusal> {
-    ensure(holds, || {
-        invalid("club.terms", format!("club.{field}"), message)
-    })
+fn rule(holds: bool, field: &str, reason: Reason) -> Result<(), Refusal> {
+    ensure(holds, || invalid(format!("club.{field}"), reason))
 }
 
 fn check_plans(plans: &[DuesPlan]) -> Result<(), Refusal> {
@@ -38,7 +37,7 @@ fn check_plans(plans: &[DuesPlan]) -> Result<(), Refusal> {
     rule(
         count == plans.len() && count <= NAMED_MAX,
         "plans",
-        "Up to 32 plans, each with an id of its own.",
+        reason!("club.terms/plans"),
     )?;
     plans.iter().try_for_each(|plan| {
         ids::id("club.plans.id", &plan.id)?;
@@ -46,37 +45,24 @@ fn check_plans(plans: &[DuesPlan]) -> Result<(), Refusal> {
         rule(
             [1, 2, 3, 4, 6, 12].contains(&plan.months),
             "plans.months",
-            "A period has 1, 2, 3, 4, 6 or 12 months.",
+            reason!("club.terms/period"),
         )?;
         rule(
             plan.amount.max(plan.family_amount) <= dues::AMOUNT_MAX,
             "plans.amount",
-            "That is more than dues can be.",
+            reason!("club.terms/amount"),
         )
     })
 }
 
 /// Refuses a new currency that the club could not bill in.
 fn require_currency(view: &View<'_>, club: &Club, has_members: bool) -> Result<(), Refusal> {
-    ensure(!has_members, || {
-        precond(
-            "club.currency",
-            "The currency stays once there are members.",
-        )
-    })?;
+    ensure(!has_members, || precond(reason!("club.currency")))?;
     ensure(
         club.currency.is_empty()
             || wallet::is_optional(view.state)
             || rates::fresh_median(view, &club.currency).is_some(),
-        || {
-            precond(
-                "price.stale",
-                format!(
-                    "The nodes report no price of a bitcoin in {}.",
-                    club.currency
-                ),
-            )
-        },
+        || precond(reason!("price.stale/unreported", currency = club.currency)),
     )?;
     Ok(())
 }
@@ -120,44 +106,48 @@ impl Action for ClubSet {
         rule(
             Zone::parse(&club.zone_rule).is_some(),
             "zone_rule",
-            "This is no rule such as CET-1CEST,M3.5.0,M10.5.0/3.",
+            reason!("club.terms/time_zone"),
         )?;
         rule(
             club.decimals <= if club.currency.is_empty() { 0 } else { 4 },
             "decimals",
-            "A currency has up to four, satoshi none.",
+            reason!("club.terms/decimals"),
         )?;
         rule(
             (1..=90).contains(&club.notice_days),
             "notice_days",
-            "It is 1 to 90 days.",
+            reason!("club.terms/notice_days"),
         )?;
         rule(
             (1..=365).contains(&club.grace_days),
             "grace_days",
-            "It is 1 to 365 days.",
+            reason!("club.terms/grace_days"),
         )?;
-        rule(club.lock_days <= 365, "lock_days", "It is up to 365 days.")?;
-        rule(reminds, "reminder_days", "Up to eight, from -90 to 365.")?;
+        rule(
+            club.lock_days <= 365,
+            "lock_days",
+            reason!("club.terms/lock_days"),
+        )?;
+        rule(reminds, "reminder_days", reason!("club.terms/reminders"))?;
         rule(
             club.quiet_from.max(club.quiet_until) < 24,
             "quiet_from",
-            "An hour is 0 to 23.",
+            reason!("club.terms/hour"),
         )?;
         rule(
             (1..=NAMED_MAX).contains(&club.keepers.len()),
             "keepers",
-            "Name 1 to 32 nodes.",
+            reason!("club.terms/custodians"),
         )?;
         rule(
             club.report_to.len() <= NAMED_MAX,
             "report_to",
-            "Name up to 32 members.",
+            reason!("club.terms/members"),
         )?;
         rule(
             club.retention_days <= Club::RETENTION_DAYS_MAX,
             "retention_days",
-            "It is up to 3650 days.",
+            reason!("club.terms/retention"),
         )?;
         check_plans(&club.plans)
     }
@@ -173,10 +163,7 @@ impl Action for ClubSet {
             .filter(|name| !name.is_empty())
         {
             ensure(names.contains(name), || {
-                not_found(
-                    "node",
-                    format!("There is no node {name}; there are: {}.", names.join(", ")),
-                )
+                not_found(reason!("node/choices", name, known = names.join(", ")))
             })?;
         }
         let before = club_records::find(state, &club.site_id).unwrap_or_default();
@@ -187,18 +174,12 @@ impl Action for ClubSet {
         {
             ensure(
                 rights::has(state, id, &club.site_id, Permission::Read),
-                || precond("club.report_to", format!("{id} may not read at this site.")),
+                || precond(reason!("club.report_to", id)),
             )?;
         }
         ensure(
             view.genesis.has_wallet() || !club.currency.is_empty(),
-            || {
-                invalid(
-                    "currency.format",
-                    "club.currency",
-                    "Name the club's currency, such as EUR.",
-                )
-            },
+            || invalid("club.currency", reason!("currency.format/missing")),
         )?;
         let all = club_records::memberships(state, &club.site_id);
         if (&before.currency, before.decimals) != (&club.currency, club.decimals) {
@@ -207,13 +188,11 @@ impl Action for ClubSet {
         }
         for one in all.iter().filter(|one| one.standing().runs()) {
             clubs::terms::require(state, &club, one).map_err(|refusal| {
-                precond(
+                precond(reason!(
                     "club.in_use",
-                    format!(
-                        "Change the terms of {} first. {}",
-                        one.member_id, refusal.message
-                    ),
-                )
+                    member_id = one.member_id,
+                    why = Reason::from(refusal)
+                ))
             })?;
         }
         contracts::membership::require_club(state, &before, &club)?;

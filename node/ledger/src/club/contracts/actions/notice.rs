@@ -22,25 +22,17 @@ impl Action for ContractNotice {
         let (state, id) = (view.state, caller.member_id()?);
         let mut contract = parties::own(state, caller, &self.contract_id)?;
         ensure(contract.binds(), || {
-            precond("contract.state", "This contract binds nobody.")
+            precond(reason!("contract.state/not_binding"))
         })?;
         let is_bound = contract
             .agreed()
             .any(|one| one.says().member_ids().any(|one| one == id));
         ensure(
             is_bound || parties::is_site(state, caller, &contract),
-            || {
-                denied(
-                    "contract.party",
-                    "Notice is given by a member whom it binds, or by the site.",
-                )
-            },
+            || denied(reason!("contract.party/notice")),
         )?;
         ensure(!contract.agreed().all(ContractVersion::is_decided), || {
-            precond(
-                "contract.decided",
-                "The operators have decided on these shares: propose a new version, or another decision.",
-            )
+            precond(reason!("contract.decided"))
         })?;
         let today = club_records::zone(state, &contract.site_id).day(view.time_ms);
         let earliest = |one: &ContractVersion| {
@@ -63,10 +55,7 @@ impl Action for ContractNotice {
             .max()
             .unwrap_or(today);
         ensure(contract.reaches(&last.plus(1).to_string()), || {
-            precond(
-                "contract.ends",
-                format!("It ends with {} anyway.", contract.last_on),
-            )
+            precond(reason!("contract.ends", last_on = contract.last_on))
         })?;
         (contract.last_on, contract.notice_by) = (last.to_string(), id.to_owned());
         Ok(contract)

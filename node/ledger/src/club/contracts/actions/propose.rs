@@ -56,7 +56,7 @@ fn fresh(view: &View<'_>, caller: &Caller, terms: &ContractTerms) -> Result<Cont
     rule(
         rights::known_site(view.state, caller, &terms.site_id).is_ok(),
         "site_id",
-        "There is no such site.",
+        reason!("contract.terms/site"),
     )?;
     let contract = Contract {
         id: ids::fresh('c', caller),
@@ -66,19 +66,13 @@ fn fresh(view: &View<'_>, caller: &Caller, terms: &ContractTerms) -> Result<Cont
         ..Contract::default()
     };
     ensure(parties::is_party(view.state, caller, &contract), || {
-        denied(
-            "contract.party",
-            "Only one of its parties proposes a contract.",
-        )
+        denied(reason!("contract.party/proposer"))
     })?;
     ids::require_free(contracts::find(view.state, &contract.id).is_none())?;
     if terms.kind() == ContractKind::Membership {
         let open = contracts::offers(view.state, &terms.site_id, &terms.member_id).len();
         ensure(open < OFFERS_MAX, || {
-            let message = format!(
-                "{open} contracts for this membership wait for signatures. Decline some first."
-            );
-            exhausted("contract.offers", message)
+            exhausted(reason!("contract.offers", open))
         })?;
     }
     Ok(contract)
@@ -92,13 +86,11 @@ fn amended(
 ) -> Result<Contract, Refusal> {
     let contract = parties::own(view.state, caller, &propose.contract_id)?;
     ensure(propose.expected_version == contract.version, || {
-        aborted(
-            "contract.version",
-            format!(
-                "The contract is at version {}, not {}.",
-                contract.version, propose.expected_version
-            ),
-        )
+        aborted(reason!(
+            "contract.version/changed",
+            version = contract.version,
+            expected_version = propose.expected_version
+        ))
     })?;
     parties::require_say(view.state, caller, &contract)?;
     let before = contract
@@ -106,12 +98,7 @@ fn amended(
         .next()
         .filter(|_| contract.state() != ContractState::Ended);
     let before = before
-        .ok_or_else(|| {
-            precond(
-                "contract.state",
-                "This contract is over: propose a new one.",
-            )
-        })?
+        .ok_or_else(|| precond(reason!("contract.state/ended")))?
         .says();
     for (field, stays) in [
         ("kind", before.kind == terms.kind),
@@ -119,11 +106,7 @@ fn amended(
         ("member_id", before.member_id == terms.member_id),
         ("machine_id", before.machine_id == terms.machine_id),
     ] {
-        rule(
-            stays,
-            field,
-            "This is the same in all versions: propose a new contract.",
-        )?;
+        rule(stays, field, reason!("contract.terms/fixed"))?;
     }
     Ok(contract)
 }
@@ -143,9 +126,7 @@ impl Action for ContractPropose {
             <= DOCUMENT_BYTES_MAX + usize::from(is_encrypted) * ENCRYPTION_BYTES
             && wire::decode("ContractTerms", &document, view.protocol_version)
                 .is_ok_and(|read: ContractTerms| read == terms);
-        ensure(is_fit, || {
-            invalid("contract.terms", "terms", "The terms have 32 KiB at most.")
-        })?;
+        ensure(is_fit, || invalid("terms", reason!("contract.terms/size")))?;
         let contract = match self.contract_id.as_str() {
             "" => fresh(view, caller, &terms)?,
             _ => amended(view, caller, self, &terms)?,
@@ -166,22 +147,11 @@ impl Action for ContractPropose {
             view.time_ms,
             Sats(1),
         );
-        ensure(has_room, || {
-            exhausted(
-                "contract.count",
-                format!("You propose {sats_max} versions a day at most."),
-            )
-        })?;
+        ensure(has_room, || exhausted(reason!("contract.count", sats_max)))?;
         let today = club_records::zone(view.state, &terms.site_id).day(view.time_ms);
         ensure(
             terms.starts_on.is_empty() || terms.starts_on >= today.to_string(),
-            || {
-                invalid(
-                    "contract.start",
-                    "terms.starts_on",
-                    format!("That is past: today is {today}."),
-                )
-            },
+            || invalid("terms.starts_on", reason!("contract.start", today)),
         )?;
         terms::require(view, &contract, &terms, terms::first_day(&terms, today))?;
         Ok((contract, document))

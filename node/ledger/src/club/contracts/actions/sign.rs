@@ -29,11 +29,10 @@ fn require_room(
     version: &ContractVersion,
 ) -> Result<(), Refusal> {
     ensure(caller.signed.encoded_len() <= SIGNATURE_BYTES_MAX, || {
-        let message = format!(
-            "A signed contract.sign action has at most {SIGNATURE_BYTES_MAX} bytes. Leave out \
-             fields that it does not know."
-        );
-        invalid("contract.signature_size", "", message)
+        invalid(
+            "",
+            reason!("contract.signature_size", max = SIGNATURE_BYTES_MAX),
+        )
     })?;
     // A site may need a new signature each time that its signer loses their role.
     let count = version.signatures.len();
@@ -47,8 +46,7 @@ fn require_room(
         .any(|id| caller.member_id() == Ok(id));
     let has_room = count < SPARE_SIGNATURES_MAX || is_named || caller.has(Role::Operator);
     ensure(has_room || for_site(), || {
-        let message = "This version has enough signatures for the site, and does not need yours.";
-        exhausted("contract.signatures", message)
+        exhausted(reason!("contract.signatures"))
     })
 }
 
@@ -59,13 +57,11 @@ pub(super) fn proposed(contract: &Contract, number: u32) -> Result<&ContractVers
         .as_ref()
         .filter(|one| one.number == number);
     open.ok_or_else(|| {
-        aborted(
-            "contract.version",
-            format!(
-                "Version {number} is not being signed; the contract is at version {}.",
-                contract.version
-            ),
-        )
+        aborted(reason!(
+            "contract.version/not_proposed",
+            number,
+            version = contract.version
+        ))
     })
 }
 
@@ -81,14 +77,11 @@ impl Action for ContractSign {
         let contract = parties::own(view.state, caller, &self.contract_id)?;
         let mut version = proposed(&contract, self.version)?.clone();
         ensure(version.digest == self.digest, || {
-            aborted(
-                "contract.digest",
-                "This version has another text than the one that you mean.",
-            )
+            aborted(reason!("contract.digest/version"))
         })?;
         let member_id = caller.member_id()?.to_owned();
         ensure(!version.is_signed_by(&member_id), || {
-            exists("contract.signed", "You have signed it already.")
+            exists(reason!("contract.signed/already"))
         })?;
         require_room(view, caller, &contract, &version)?;
         let MemberKey { kind, public, .. } =

@@ -15,9 +15,7 @@ impl Action for DoorKnock {
     fn check(&self) -> Result<(), Refusal> {
         ids::id("machine_id", &self.machine_id)?;
         ids::bytes32("fob_id", &self.fob_id)?;
-        ensure(self.nonce != 0, || {
-            invalid("door.nonce", "nonce", "A nonce is not 0.")
-        })
+        ensure(self.nonce != 0, || invalid("nonce", reason!("door.nonce")))
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {

@@ -32,21 +32,9 @@ impl Action for DoorHoursSet {
                 .days
                 .iter()
                 .all(|day| WEEKDAYS.contains(&day.as_str()));
-        ensure(are_days, || {
-            invalid(
-                "door.days",
-                "hours.days",
-                "Name the days: mon, tue, wed, thu, fri, sat or sun.",
-            )
-        })?;
+        ensure(are_days, || invalid("hours.days", reason!("door.days")))?;
         for (field, time) in [("hours.from", &hours.from), ("hours.until", &hours.until)] {
-            ensure(is_time(time), || {
-                invalid(
-                    "door.time",
-                    field,
-                    "A time is written like 08:00, from 00:00 to 23:59.",
-                )
-            })?;
+            ensure(is_time(time), || invalid(field, reason!("door.time")))?;
         }
         Ok(())
     }
@@ -63,19 +51,13 @@ impl Action for DoorHoursSet {
         match (door.hours.iter().position(|one| *one == hours), self.remove) {
             (Some(at), true) => drop(door.hours.remove(at)),
             (None, true) => {
-                return Err(not_found(
-                    "door.no_hours",
-                    "The door has no such opening hours.",
-                ));
+                return Err(not_found(reason!("door.no_hours")));
             }
             (Some(_), false) => {}
             (None, false) => door.hours.push(hours),
         }
         ensure(door.hours.len() <= HOURS_MAX, || {
-            exhausted(
-                "door.hours_count",
-                format!("A door has {HOURS_MAX} opening hours at most."),
-            )
+            exhausted(reason!("door.hours_count", max = HOURS_MAX))
         })?;
         Ok(door)
     }

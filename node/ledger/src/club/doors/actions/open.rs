@@ -25,15 +25,9 @@ pub(super) fn require_entry(
     };
     match at.verdict(view.state, access, view.time_ms) {
         Verdict::Open | Verdict::SwitchedOff => Ok(()),
-        Verdict::Locked => Err(denied(
-            "member.locked",
-            "Pay your dues, and doors open again at once.",
-        )),
-        Verdict::OutsideHours => Err(denied(
-            "door.hours",
-            "This door is closed to you at this time.",
-        )),
-        _ => Err(denied("door.role", "This door is not for you.")),
+        Verdict::Locked => Err(denied(reason!("member.locked/doors"))),
+        Verdict::OutsideHours => Err(denied(reason!("door.hours"))),
+        _ => Err(denied(reason!("door.role"))),
     }
 }
 
@@ -51,9 +45,7 @@ impl Action for DoorOpen {
             caller.member_id()?,
         );
         require_entry(view, &at, own)?;
-        ensure(at.door.by_phone, || {
-            denied("door.by_phone", "This door opens for fobs only.")
-        })?;
+        ensure(at.door.by_phone, || denied(reason!("door.by_phone")))?;
         let mut plain = rights::roles(view.state, own, &at.machine.site);
         for role in plain.iter_mut().filter(|role| is_admin_role(role)) {
             "member".clone_into(role);
@@ -61,7 +53,7 @@ impl Action for DoorOpen {
         let as_member = at.times(view.state, own, &plain).ok_or(Verdict::NoRole);
         let as_member = at.verdict(view.state, as_member, view.time_ms);
         ensure(caller.has_admin_key() || as_member == Verdict::Open, || {
-            denied("key.limited", "This door takes a key that is for the desk.")
+            denied(reason!("key.limited/door"))
         })?;
         machines::sellable::require_alive(view, &at.machine)?;
         Ok(own.to_owned())

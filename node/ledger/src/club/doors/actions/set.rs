@@ -21,7 +21,7 @@ const DOORS_MAX: usize = 100;
 
 pub(crate) static QUOTA: Quota = Quota {
     things: "doors",
-    rule: "door.count",
+    reason: |max| reason!("door.count", max),
     max: DOORS_MAX as u64,
     binds_sole_operator: true,
 };
@@ -35,9 +35,8 @@ impl Action for DoorSet {
         people::check_roles("roles", &self.roles)?;
         ensure(self.offline_hours <= OFFLINE_HOURS_MAX, || {
             invalid(
-                "door.offline",
                 "offline_hours",
-                format!("A list holds for {OFFLINE_HOURS_MAX} hours at most."),
+                reason!("door.offline", max = OFFLINE_HOURS_MAX),
             )
         })
     }
@@ -49,22 +48,14 @@ impl Action for DoorSet {
             return Ok(doors::entrance(state, &machine.id)?.door);
         }
         ensure(sites::find(state, &machine.site).is_some(), || {
-            precond(
-                "door.site",
-                "A door stands at a site that somebody runs: its roles say who enters.",
-            )
+            precond(reason!("door.site"))
         })?;
         if let Some(before) = machine_records::door(state, &machine.id) {
             return Ok(before);
         }
         ensure(
             catalogue::query::slots(state, &machine.id).is_empty(),
-            || {
-                precond(
-                    "door.slots",
-                    "This machine sells. Register another one for the door.",
-                )
-            },
+            || precond(reason!("door.slots")),
         )?;
         QUOTA.require(view, &responsibility::for_site(state, &machine.site))?;
         Ok(Door::default())

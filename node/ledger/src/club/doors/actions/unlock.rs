@@ -30,9 +30,7 @@ impl Action for DoorUnlock {
     fn check(&self) -> Result<(), Refusal> {
         ids::id("machine_id", &self.machine_id)?;
         ensure(self.hours <= UNLOCKED_HOURS_MAX, || {
-            let message =
-                format!("A door stays open to everyone for {UNLOCKED_HOURS_MAX} hours at most.");
-            invalid("door.unlocked", "hours", message)
+            invalid("hours", reason!("door.unlocked", max = UNLOCKED_HOURS_MAX))
         })
     }
 
@@ -52,10 +50,7 @@ impl Action for DoorUnlock {
                 let is_outside =
                     |time_ms| at.verdict(view.state, access, time_ms) == Verdict::OutsideHours;
                 ensure(!moments.any(is_outside), || {
-                    denied(
-                        "door.own_hours",
-                        "Your own opening hours end before that. Choose fewer hours.",
-                    )
+                    denied(reason!("door.own_hours"))
                 })?;
             }
             sellable::require_alive(view, &machine)?;

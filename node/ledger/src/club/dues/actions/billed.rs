@@ -24,14 +24,12 @@ impl Action for DuesBilled {
             == nodes::name(view.state, caller);
         ensure(
             is_named && club_records::site_of(view.state, &invoice.member_id) == invoice.site_id,
-            || denied("club.biller", "This node does not bill that member."),
+            || denied(reason!("club.biller/other_node")),
         )?;
         // Money counts even if the club has stopped waiting for it.
         let awaited = invoice.billing() == Billing::Asked
             || (self.paid && invoice.billing() == Billing::Excused);
-        ensure(awaited, || {
-            precond("dues.billing", "No answer of the biller is awaited.")
-        })?;
+        ensure(awaited, || precond(reason!("dues.billing")))?;
         Ok(invoice)
     }
 

@@ -30,10 +30,7 @@ impl Action for DuesDecide {
         let earliest = today.max(dues::day(&invoice.pay_by));
         let pay_by = Day::parse(&self.pay_by).unwrap_or(today.plus(club.notice_days).max(earliest));
         ensure((earliest..=today.plus(366)).contains(&pay_by), || {
-            precond(
-                "dues.pay_by",
-                format!("Name a day from {earliest} on, within a year."),
-            )
+            precond(reason!("dues.pay_by", earliest))
         })?;
         Ok((invoice, today, pay_by))
     }

@@ -20,17 +20,12 @@ impl Action for DuesDispute {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         ensure(
             DuesInvoice::member_in(&self.invoice_id) == caller.member_id()?,
-            || not_found("dues.invoice", "You have no such invoice."),
+            || not_found(reason!("dues.invoice/not_yours")),
         )?;
         let invoice = invoices::require_open(view.state, &self.invoice_id)?;
         ensure(
             !invoice.was_disputed && invoice.stage() != DuesState::Locked,
-            || {
-                precond(
-                    "dues.dispute",
-                    "One objects once, and before the lock: talk to the club.",
-                )
-            },
+            || precond(reason!("dues.dispute")),
         )?;
         Ok(invoice)
     }

@@ -23,9 +23,7 @@ impl Action for DuesPay {
         if self.back {
             caller.require_own_key_unless(false)?;
             let has = money::credit_sats(view.state, &id);
-            ensure(self.sats <= has, || {
-                precond("dues.credit", format!("{has} sats are paid in advance."))
-            })?;
+            ensure(self.sats <= has, || precond(reason!("dues.credit", has)))?;
             provisional::require_final(view, &money::credit(&id), self.sats)?;
         } else {
             club_records::require_billed(view.state, &id)?;

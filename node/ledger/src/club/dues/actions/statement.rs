@@ -25,7 +25,7 @@ impl Action for DuesStatement {
         let club = club_records::require(view.state, &self.site_id)?;
         ensure(
             dues::day(&self.until) <= club.clocks().day(view.time_ms),
-            || precond("dues.until", "That day has not come yet."),
+            || precond(reason!("dues.until")),
         )?;
         Ok(club)
     }

@@ -49,10 +49,7 @@ pub(crate) fn require_unrecorded(
     id: &str,
 ) -> Result<(), Refusal> {
     match recorded_transfer(state, site_id, id) {
-        Some(whose) => Err(exists(
-            "dues.transfer",
-            format!("It is recorded already, for {whose}."),
-        )),
+        Some(whose) => Err(exists(reason!("dues.transfer", whose))),
         None => Ok(()),
     }
 }
@@ -74,12 +71,12 @@ pub(crate) fn require_transfer(
     let credit = membership.credit_amount;
     if goes_back {
         return ensure(amount <= returnable(state, membership), || {
-            precond("dues.returned", "They have not paid so much to the club.")
+            precond(reason!("dues.returned"))
         });
     }
     club_records::require_billed(state, &membership.member_id)?;
     ensure(credit <= dues::AMOUNT_MAX, || {
-        exhausted("dues.amount", "That is more than dues can be.")
+        exhausted(reason!("dues.amount/too_large"))
     })
 }
 
@@ -109,11 +106,7 @@ impl Action for DuesTransfer {
         ids::id("member_id", &self.member_id)?;
         ids::id("id", &self.id)?;
         ensure((1..=dues::AMOUNT_MAX).contains(&self.amount), || {
-            invalid(
-                "dues.amount",
-                "amount",
-                "That is nothing, or more than dues can be.",
-            )
+            invalid("amount", reason!("dues.amount/range"))
         })
     }
 

@@ -2,12 +2,12 @@
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{Fob, FobAdd, Refusal, RefusalCode};
+use dctrl_proto::v1::{Fob, FobAdd, Refusal};
 
 use crate::StateRead;
 use crate::club::fobs::{self, keys};
 use crate::core::caller::Caller;
-use crate::core::refuse::{ensure, precond};
+use crate::core::refuse::{ensure, exists, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
@@ -28,10 +28,7 @@ fn require_plan(view: &View<'_>, add: &FobAdd) -> Result<(), Refusal> {
             && !club_records::membership(state, id).is_ok_and(|one| one.standing().runs())
     };
     ensure(!(charges() && is_unbilled()), || {
-        precond(
-            "fob.plan",
-            "They have no plan yet. Give them one first, or make them a guest.",
-        )
+        precond(reason!("fob.plan"))
     })
 }
 
@@ -63,10 +60,11 @@ impl Action for FobAdd {
         ensure(
             !rights::roles(state, &self.member_id, &self.site_id).is_empty(),
             || {
-                precond(
+                precond(reason!(
                     "fob.member",
-                    format!("{} has no role at {}.", self.member_id, self.site_id),
-                )
+                    member_id = self.member_id,
+                    site_id = self.site_id
+                ))
             },
         )?;
         require_plan(view, self)?;
@@ -74,14 +72,7 @@ impl Action for FobAdd {
         ensure(
             gone.iter()
                 .all(|before| before.revoked && before.site_id == self.site_id),
-            || {
-                Refusal::field(
-                    RefusalCode::Exists,
-                    "fob.taken",
-                    "fob_id",
-                    "This fob is given out. Its site can block it, and give it out again.",
-                )
-            },
+            || exists(reason!("fob.taken/given_out")).at("fob_id"),
         )?;
         gone.extend(fobs::make_room(
             view,

@@ -41,15 +41,10 @@ fn just_read(view: &View<'_>, allow: &FobAllow) -> Result<Vec<u8>, Refusal> {
     let recent = recent.filter(|one| one.time_ms + RECENT_MS >= view.time_ms);
     let turned_away = recent.filter(|one| one.verdict() != Verdict::Open && !one.fob_id.is_empty());
     let mut ids: BTreeSet<Vec<u8>> = turned_away.map(|one| one.fob_id).collect();
-    ensure(ids.len() <= 1, || {
-        precond(
-            "fob.ambiguous",
-            "That reader has turned away several fobs. Wait two minutes, hold only yours to it, and try again.",
-        )
-    })?;
-    ids.pop_first().filter(is_free).ok_or_else(|| {
-        precond("fob.unread", "That reader has seen no unknown fob in the last two minutes. Hold your fob to it, and try again.")
-    })
+    ensure(ids.len() <= 1, || precond(reason!("fob.ambiguous")))?;
+    ids.pop_first()
+        .filter(is_free)
+        .ok_or_else(|| precond(reason!("fob.unread")))
 }
 
 impl Action for FobAllow {
@@ -72,7 +67,7 @@ impl Action for FobAllow {
         rights::known_machine(state, caller, &self.machine_id)?;
         let location = machine_records::find(state, &self.machine_id)?.site;
         let site = sites::lineage(state, &location).last();
-        let site = site.ok_or_else(|| precond("fob.site", "That machine stands at no site."))?;
+        let site = site.ok_or_else(|| precond(reason!("fob.site")))?;
         let id = just_read(view, self)?;
         let mut gone = Vec::from_iter(fobs::find(state, &id));
         gone.extend(fobs::make_room(view, &origin.member_id, &site.id, &id)?);

@@ -43,30 +43,20 @@ fn require_within(view: &View<'_>, fob: &Fob, sats: Sats, pay: &FobPay) -> Resul
         return Ok(());
     }
     ensure((fob.has_pin || chooses) && within(fob.pin_day_sats), || {
-        exhausted("fob.day", "That is more than this fob may spend today.")
+        exhausted(reason!("fob.day"))
     })?;
-    ensure(!fob.is_pin_blocked(), || {
-        denied(
-            "fob.pin_blocked",
-            "The PIN was wrong three times. Ask for a new one on your page.",
-        )
-    })?;
+    ensure(!fob.is_pin_blocked(), || denied(reason!("fob.pin_blocked")))?;
     let stored = view.state.get(&keys::pin(&fob.id)).unwrap_or_default();
     let secret_id = stored.get(ids::DIGEST_BYTES..).unwrap_or_default();
     ensure(
         secret_id.is_empty() || secret_id == pay.pin_secret_id,
-        || {
-            denied(
-                "fob.pin_machine",
-                "The PIN was chosen at another machine, and works only there.",
-            )
-        },
+        || denied(reason!("fob.pin_machine")),
     )?;
     ensure(has_pin, || {
-        let mut refusal = precond(
-            if chooses { "fob.new_pin" } else { "fob.pin" },
-            "This takes a PIN.",
-        );
+        let mut refusal = precond(match chooses {
+            true => reason!("fob.new_pin"),
+            false => reason!("fob.pin"),
+        });
         if !secret_id.is_empty() || chooses {
             PIN_SECRET_FIELD.clone_into(&mut refusal.field);
         }
@@ -104,9 +94,8 @@ impl Action for FobPay {
             matches!(self.pin_secret_id.len(), 0 | PIN_SECRET_ID_BYTES),
             || {
                 invalid(
-                    "bytes.length",
                     PIN_SECRET_FIELD,
-                    format!("Expected {PIN_SECRET_ID_BYTES} bytes, or none."),
+                    reason!("bytes.length/or_empty", bytes = PIN_SECRET_ID_BYTES),
                 )
             },
         )?;
@@ -119,7 +108,7 @@ impl Action for FobPay {
         caller.require_own(&vend.machine_id)?;
         ensure(
             vend.state() == VendState::Reserved && vends::is_on_screen(&vend, &vend.machine_id),
-            || precond("vend.state", "This purchase does not wait for a fob."),
+            || precond(reason!("vend.state/no_fob")),
         )?;
         let machine = machine_records::find(state, &vend.machine_id)?;
         machines::sellable::require(view, &machine)?;
@@ -128,7 +117,7 @@ impl Action for FobPay {
         ensure(
             holds(&self.fob_id, &bytes, &self.proof)
                 && (!has_pin || holds(&self.pin_key, &bytes, &self.pin_proof)),
-            || denied("fob.proof", "The proof is not for this purchase."),
+            || denied(reason!("fob.proof")),
         )?;
         let fob = fobs::find(state, &self.fob_id)?;
         fobs::require_valid(&fob)?;

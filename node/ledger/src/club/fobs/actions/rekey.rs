@@ -33,13 +33,7 @@ impl Action for FobRekey {
             .collect();
         ensure(
             self.changes.len() <= CHANGES_MAX && named.len() == 2 * self.changes.len(),
-            || {
-                invalid(
-                    "fob.changes",
-                    "changes",
-                    format!("Up to {CHANGES_MAX} at once, and no id twice."),
-                )
-            },
+            || invalid("changes", reason!("fob.changes", max = CHANGES_MAX)),
         )?;
         self.changes
             .iter()
@@ -53,7 +47,7 @@ impl Action for FobRekey {
             let fob = fobs::find(view.state, &change.before)?;
             ensure(fob.site_id == self.site_id, fobs::unknown)?;
             ensure(fobs::find(view.state, &change.after).is_err(), || {
-                exists("fob.taken", "A fob with one of the new ids is given out.")
+                exists(reason!("fob.taken/new_id"))
             })?;
             all.push(fob);
         }

@@ -18,13 +18,7 @@ impl Action for FobSet {
         ids::bytes32("fob_id", &self.fob_id)?;
         ensure(
             self.pin_day_sats == Sats::ZERO || self.pin_day_sats > self.day_sats,
-            || {
-                invalid(
-                    "fob.pin_sum",
-                    "pin_day_sats",
-                    "The sum with a PIN is higher than that without, or 0 for no PIN.",
-                )
-            },
+            || invalid("pin_day_sats", reason!("fob.pin_sum")),
         )
     }
 

@@ -30,17 +30,10 @@ fn made(caller: &Caller, tool: &Tool) -> PerDay {
 /// The club's rules, which do not bind maintainers.
 fn require_rules(view: &View<'_>, tool: &Tool, it: &Booking) -> Result<(), Refusal> {
     let minutes = tool.rules().booking_minutes_max;
-    ensure(minutes > 0, || {
-        precond("booking.none", "This tool cannot be booked.")
-    })?;
+    ensure(minutes > 0, || precond(reason!("booking.none")))?;
     ensure(
         it.until_ms - it.from_ms <= u64::from(minutes) * MINUTE_MS,
-        || {
-            precond(
-                "booking.length",
-                format!("This tool can be booked for up to {minutes} minutes."),
-            )
-        },
+        || precond(reason!("booking.length", minutes)),
     )?;
     let (zone, days) = (
         club_records::zone(view.state, &tool.site_id),
@@ -48,21 +41,13 @@ fn require_rules(view: &View<'_>, tool: &Tool, it: &Booking) -> Result<(), Refus
     );
     ensure(
         zone.day(it.from_ms) <= zone.day(view.time_ms).plus(days),
-        || {
-            precond(
-                "booking.ahead",
-                format!("This tool can be booked up to {days} days ahead."),
-            )
-        },
+        || precond(reason!("booking.ahead", days)),
     )?;
     let own = bookings::of(view.state, tool)
         .into_iter()
         .filter(|other| other.member_id == it.member_id);
     ensure(own.count() < tool.rules().bookings_max as usize, || {
-        exhausted(
-            "booking.count",
-            "You have as many bookings of this tool as the club allows.",
-        )
+        exhausted(reason!("booking.count"))
     })
 }
 
@@ -77,10 +62,7 @@ impl Action for BookingMake {
             .all(|it| it.is_multiple_of(MINUTE_MS));
         ensure(
             is_whole && (LENGTH_MS_MIN..=LENGTH_MS_MAX).contains(&length_ms),
-            || {
-                let message = "A booking lasts from 15 minutes to 14 days, in whole minutes.";
-                invalid("booking.time", "until_ms", message)
-            },
+            || invalid("until_ms", reason!("booking.time")),
         )
     }
 
@@ -94,12 +76,7 @@ impl Action for BookingMake {
         let starts = now_ms.saturating_sub(LATE_MS)..now_ms + 367 * DAY_MS;
         ensure(
             starts.contains(&self.from_ms) && self.until_ms > now_ms,
-            || {
-                precond(
-                    "booking.past",
-                    "This time has passed, or is more than a year away.",
-                )
-            },
+            || precond(reason!("booking.past")),
         )?;
         let booking = Booking {
             tool_id: tool.id.clone(),
@@ -116,17 +93,9 @@ impl Action for BookingMake {
         }
         let is_free = (tool.booked.iter())
             .all(|it| it.until_ms <= self.from_ms || self.until_ms <= it.from_ms);
-        ensure(is_free, || {
-            precond(
-                "booking.taken",
-                "This tool is already booked for some of that time. Choose another time.",
-            )
-        })?;
+        ensure(is_free, || precond(reason!("booking.taken")))?;
         ensure(tool.booked.len() < BOOKINGS_MAX, || {
-            exhausted(
-                "booking.full",
-                format!("A tool can have {BOOKINGS_MAX} bookings."),
-            )
+            exhausted(reason!("booking.full", max = BOOKINGS_MAX))
         })?;
         ensure(made(caller, &tool).allows(view), too_often)?;
         Ok((Box::new(tool), booking))
@@ -159,8 +128,7 @@ impl Action for BookingCancel {
             Some(tool) => tool,
             None => known_tool(state, caller, &self.tool_id)?,
         };
-        let booking = booking
-            .ok_or_else(|| not_found("booking", "This booking has ended, or was cancelled."))?;
+        let booking = booking.ok_or_else(|| not_found(reason!("booking")))?;
         if !is_own {
             access::require_maintainer(state, caller, &tool)?;
         }

@@ -47,7 +47,7 @@ impl Action for ToolLock {
         ids::id("tool_id", &self.tool_id)?;
         ids::prose("reason", &self.reason, REASON_BYTES_MAX)?;
         ensure(!self.reason.trim_ascii().is_empty(), || {
-            invalid("tool.reason", "reason", "Say what is wrong with the tool.")
+            invalid("reason", reason!("tool.reason"))
         })?;
         self.photo.iter().try_for_each(attachments::check)
     }
@@ -61,10 +61,7 @@ impl Action for ToolLock {
         }
         let faults = records::below::<ToolFault>(state, &tool.id);
         ensure(faults.len() < FAULTS_MAX, || {
-            exhausted(
-                "tool.faults",
-                "This tool is locked already, with ten reports.",
-            )
+            exhausted(reason!("tool.faults"))
         })?;
         ids::require_free(faults.iter().all(|it| it.id != ids::fresh('f', caller)))?;
         ensure(reports(caller, &tool).allows(view), too_often)?;

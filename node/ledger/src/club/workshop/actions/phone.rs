@@ -30,10 +30,7 @@ pub(super) fn daily(caller: &Caller, tool: &Tool, what: &str, times: u64) -> Per
 }
 
 pub(super) fn too_often() -> Refusal {
-    exhausted(
-        "tool.daily",
-        "You have done this very often today. Try again tomorrow.",
-    )
+    exhausted(reason!("tool.daily"))
 }
 
 fn starts(caller: &Caller, tool: &Tool) -> PerDay {
@@ -51,18 +48,16 @@ impl Action for ToolStart {
         let (state, own) = (view.state, caller.member_id()?);
         let tool = known_tool(state, caller, &self.tool_id)?;
         let skills = User::at(state, &tool.site_id, own)?.require_use(state, &tool)?;
-        ensure(tool.rules().by_phone, || {
-            denied("tool.by_phone", "This tool starts only with a fob.")
-        })?;
+        ensure(tool.rules().by_phone, || denied(reason!("tool.by_phone")))?;
         ensure(!tool.is_locked || skills.is_maintainer, || {
-            precond("tool.locked", "This tool is locked because of a fault.")
+            precond(reason!("tool.locked"))
         })?;
         let booking = bookings::at(state, &tool, view.time_ms).filter(|_| !tool.is_locked);
         ensure(booking.is_none_or(|it| it.member_id == own), || {
-            precond("tool.booked", "Somebody else has booked this tool now.")
+            precond(reason!("tool.booked"))
         })?;
         ensure(tool.session_id.is_empty(), || {
-            precond("tool.in_use", "Somebody is using this tool.")
+            precond(reason!("tool.in_use"))
         })?;
         let prices = tool.prices.unwrap_or_default();
         if let Some(terms) = accounts::terms_at(state, &tool.site_id).filter(|_| !prices.is_free())
@@ -121,13 +116,11 @@ impl Action for ToolStop {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let tool = known_tool(view.state, caller, &self.tool_id)?;
         let session = sessions::open(view.state, &tool, &self.session_id)
-            .ok_or_else(|| not_found("tool.session", "This session has ended."))?;
+            .ok_or_else(|| not_found(reason!("tool.session")))?;
         if session.member_id != caller.member_id()? {
             access::require_maintainer(view.state, caller, &tool)?;
             ensure(tool.wiring.iter().any(|it| it.busy_watts > 0), || {
-                let message = "Nothing measures whether this tool is working, so only its user can \
-                               end the session. Unplug it instead, once it is idle.";
-                precond("tool.unmeasured", message)
+                precond(reason!("tool.unmeasured"))
             })?;
         }
         Ok((session, sessions::require_agent(view, &tool)?))
@@ -170,12 +163,7 @@ impl Action for ToolTake {
             .material
             .as_ref()
             .filter(|it| tool.materials.contains(it));
-        let material = material.ok_or_else(|| {
-            aborted(
-                "tool.material",
-                "This material or its price has changed. Please look again.",
-            )
-        })?;
+        let material = material.ok_or_else(|| aborted(reason!("tool.material")))?;
         let (terms, cost) = (
             accounts::require_terms(state, &tool.site_id)?,
             material.price * u64::from(self.count),

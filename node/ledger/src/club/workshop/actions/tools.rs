@@ -27,11 +27,7 @@ const OFFERS_MAX: usize = 30;
 /// Checks that a number is within its limits.
 pub(super) fn within(field: &str, value: u32, least: u32, most: u32) -> Result<(), Refusal> {
     ensure((least..=most).contains(&value), || {
-        invalid(
-            "tool.range",
-            field,
-            format!("Enter a number from {least} to {most}."),
-        )
+        invalid(field, reason!("tool.range", least, most))
     })
 }
 
@@ -57,10 +53,7 @@ fn check_rules(it: &ToolRules) -> Result<(), Refusal> {
 
 fn require_balances(state: &dyn StateRead, site_id: &SiteId) -> Result<(), Refusal> {
     ensure(accounts::terms_at(state, site_id).is_some(), || {
-        precond(
-            "tool.balances",
-            "Prices are charged to members' balances. Switch balances on first.",
-        )
+        precond(reason!("tool.balances"))
     })
 }
 
@@ -68,10 +61,7 @@ fn new(view: &View<'_>, caller: &Caller, site_id: &SiteId) -> Result<Tool, Refus
     require_workshop(view.state, site_id)?;
     TOOL_QUOTA.require(view, &responsibility::for_site(view.state, site_id))?;
     ensure(tools_at(view.state, site_id).len() < TOOLS_MAX, || {
-        exhausted(
-            "tool.club_count",
-            format!("A club can have {TOOLS_MAX} tools."),
-        )
+        exhausted(reason!("tool.club_count", max = TOOLS_MAX))
     })?;
     let id = ids::fresh('t', caller);
     ids::require_free(Tool::find(view.state, &id).is_none())?;
@@ -105,7 +95,7 @@ impl Action for ToolSet {
             |it: &Tool| it.id != tool.id && it.name().eq_ignore_ascii_case(&rules.name);
         ensure(
             !tools_at(state, &tool.site_id).iter().any(is_namesake),
-            || exists("tool.name", "Another tool has this name."),
+            || exists(reason!("tool.name")),
         )?;
         if !self.prices.unwrap_or_default().is_free() {
             require_balances(state, &tool.site_id)?;
@@ -194,10 +184,7 @@ impl Action for ToolAccept {
                 .push(trainings::known(view.state, caller, &self.training_id)?.id);
         }
         ensure(tool.training_ids.len() <= TRAININGS_MAX, || {
-            exhausted(
-                "tool.trainings",
-                format!("A tool can accept {TRAININGS_MAX} trainings."),
-            )
+            exhausted(reason!("tool.trainings", max = TRAININGS_MAX))
         })?;
         Ok(Box::new(tool))
     }
@@ -235,19 +222,14 @@ impl Action for ToolOffer {
             let plans = club_records::require(view.state, &tool.site_id)?.plans;
             ensure(
                 it.hours == 0 || plans.iter().any(|plan| plan.id == it.plan_id),
-                || not_found("tool.plan", "The club has no such plan."),
+                || not_found(reason!("tool.plan")),
             )?;
             tool.free_hours.retain(|other| other.plan_id != it.plan_id);
             tool.free_hours.extend((it.hours > 0).then(|| it.clone()));
         }
         ensure(
             tool.materials.len().max(tool.free_hours.len()) <= OFFERS_MAX,
-            || {
-                let message = format!(
-                    "A tool can have {OFFERS_MAX} materials, and as many plans with free hours."
-                );
-                exhausted("tool.offers", message)
-            },
+            || exhausted(reason!("tool.offers", max = OFFERS_MAX)),
         )?;
         Ok(Box::new(tool))
     }

@@ -26,7 +26,7 @@ const STAFF_MAX: usize = 50;
 pub(super) fn known(state: &dyn StateRead, caller: &Caller, id: &str) -> Result<Training, Refusal> {
     let found = Training::find(state, id)
         .filter(|it| rights::known_site(state, caller, &it.site_id).is_ok());
-    found.ok_or_else(|| not_found("training", "There is no such training."))
+    found.ok_or_else(|| not_found(reason!("training")))
 }
 
 pub(super) fn named(state: &dyn StateRead, site_id: &SiteId, name: &str) -> Option<Training> {
@@ -65,21 +65,11 @@ impl Action for TrainingSet {
         }
         ids::name("name", &self.name)?;
         ensure(self.months <= 240, || {
-            invalid(
-                "training.months",
-                "months",
-                "A training lasts up to 240 months, or for ever.",
-            )
+            invalid("months", reason!("training.months"))
         })?;
         ensure(
             self.unused_days == 0 || (30..=3650).contains(&self.unused_days),
-            || {
-                invalid(
-                    "training.unused_days",
-                    "unused_days",
-                    "Enter 30 to 3650 days without use, or 0.",
-                )
-            },
+            || invalid("unused_days", reason!("training.unused_days")),
         )
     }
 
@@ -93,7 +83,7 @@ impl Action for TrainingSet {
         rights::site(view.state, caller, Self::ACTION, &it.site_id)?;
         let namesake = named(view.state, &it.site_id, &self.name).filter(|_| !self.remove);
         ensure(namesake.is_none_or(|other| other.id == it.id), || {
-            exists("training.name", "Another training has this name.")
+            exists(reason!("training.name"))
         })?;
         Ok(it)
     }
@@ -126,12 +116,7 @@ fn require_trainer(state: &dyn StateRead, caller: &Caller, it: &Training) -> Res
         rights::require_admin_key(state, caller, &it.site_id, Permission::Invite).is_ok();
     ensure(
         is_staff || trainings::is_trainer(state, it, caller.member_id()?),
-        || {
-            denied(
-                "training.trainer",
-                "Only this training's trainers and the club's staff can do this.",
-            )
-        },
+        || denied(reason!("training.trainer")),
     )?;
     Ok(is_staff)
 }
@@ -140,10 +125,7 @@ fn require_trainer(state: &dyn StateRead, caller: &Caller, it: &Training) -> Res
 fn require_member(state: &dyn StateRead, it: &Training, id: &MemberId) -> Result<(), Refusal> {
     let has_role = !people::find(state, &it.site_id, id).roles.is_empty();
     ensure(has_role && !foreign_members::is_foreign(state, id), || {
-        precond(
-            "training.member",
-            "Only a member or guest of this club can get its training.",
-        )
+        precond(reason!("training.member"))
     })
 }
 
@@ -160,10 +142,7 @@ impl Action for TrainingRecord {
         let training = known(state, caller, &self.training_id)?;
         let is_staff = require_trainer(state, caller, &training)?;
         ensure(is_staff || self.member_id != own, || {
-            denied(
-                "training.own",
-                "Another trainer has to renew your training.",
-            )
+            denied(reason!("training.own"))
         })?;
         require_member(state, &training, &self.member_id)?;
         let zone = club_records::zone(state, &training.site_id);
@@ -172,11 +151,7 @@ impl Action for TrainingRecord {
             day => zone.at_ms(dues::day(day), 0),
         };
         ensure((1..=view.time_ms).contains(&trained_ms), || {
-            invalid(
-                "training.day",
-                "trained_on",
-                "The day of a training cannot be in the future.",
-            )
+            invalid("trained_on", reason!("training.day"))
         })?;
         let it = trainings::renewed(state, &training, &self.member_id, own, trained_ms);
         Ok((training, it))
@@ -198,9 +173,8 @@ impl Action for TrainingWithdraw {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let training = known(view.state, caller, &self.training_id)?;
         require_trainer(view.state, caller, &training)?;
-        let it = trainings::held(view.state, &training.id, &self.member_id).ok_or_else(|| {
-            not_found("training.held", "That member does not have this training.")
-        })?;
+        let it = trainings::held(view.state, &training.id, &self.member_id)
+            .ok_or_else(|| not_found(reason!("training.held")))?;
         if it.is_trainer || it.is_maintainer {
             rights::require_admin_key(view.state, caller, &it.site_id, Permission::Machines)?;
         }
@@ -230,19 +204,14 @@ impl Action for TrainingAppoint {
         rights::site(state, caller, Self::ACTION, &training.site_id)?;
         let held = trainings::held(state, &training.id, id);
         if !self.is_trainer && !self.is_maintainer {
-            let missing = || not_found("training.held", "That member does not have this training.");
+            let missing = || not_found(reason!("training.held"));
             return Ok((training, held.ok_or_else(missing)?));
         }
         require_member(state, &training, id)?;
         let staff = trainings::staff(state, &training.id).into_iter();
         ensure(
             staff.filter(|it| it.member_id != id).count() < STAFF_MAX,
-            || {
-                exhausted(
-                    "training.staff",
-                    "A training can have 50 trainers and maintainers.",
-                )
-            },
+            || exhausted(reason!("training.staff")),
         )?;
         let own = caller.member_id()?;
         let it = held.filter(|it| !it.has_lapsed);

@@ -19,10 +19,7 @@ use crate::identity::sites::rights;
 
 pub(super) fn require_workshop(state: &dyn StateRead, site_id: &SiteId) -> Result<(), Refusal> {
     ensure(club_records::require(state, site_id)?.has_workshop, || {
-        precond(
-            "workshop.off",
-            "Switch the workshop on first, in the club's settings.",
-        )
+        precond(reason!("workshop.off"))
     })
 }
 
@@ -37,12 +34,7 @@ impl Action for WorkshopSet {
         rights::site(view.state, caller, Self::ACTION, &self.site_id)?;
         ensure(
             self.is_on || tools_at(view.state, &self.site_id).is_empty(),
-            || {
-                precond(
-                    "workshop.tools",
-                    "The workshop still has tools. Remove them first.",
-                )
-            },
+            || precond(reason!("workshop.tools")),
         )?;
         club_records::require(view.state, &self.site_id)
     }
@@ -55,7 +47,7 @@ impl Action for WorkshopSet {
 }
 
 fn no_visitor() -> Refusal {
-    not_found("workshop.visit", "This workshop has no such visitor.")
+    not_found(reason!("workshop.visit"))
 }
 
 impl Action for WorkshopVisit {

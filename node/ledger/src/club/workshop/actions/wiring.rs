@@ -22,10 +22,7 @@ fn check(it: &ToolWiring) -> Result<(), Refusal> {
     let fits = is_plug(&it.plug)
         && (it.extractor.is_empty() || (is_plug(&it.extractor) && it.extractor != it.plug))
         && (it.reader.is_empty() || Device::parse(&it.reader).is_some_and(|it| it.is_reader()));
-    ensure(fits, || {
-        let message = "Choose a plug for the tool, another one for its extractor, and a reader.";
-        invalid("tool.device", "wiring", message)
-    })?;
+    ensure(fits, || invalid("wiring", reason!("tool.device")))?;
     within("wiring.busy_watts", it.busy_watts, 0, 20_000)?;
     within("wiring.idle_minutes", it.idle_minutes, 0, 24 * 60)?;
     within("wiring.run_on_seconds", it.run_on_seconds, 0, 3_600)
@@ -53,7 +50,7 @@ impl Action for ToolConnect {
         if let Some(wiring) = &self.wiring {
             let agent = ToolAgent::find(view.state, &wiring.machine_id);
             ensure(agent.is_some_and(|it| it.site_id == tool.site_id), || {
-                not_found("tool.agent", "This club has no such workshop computer.")
+                not_found(reason!("tool.agent"))
             })?;
             let others = tools_at(view.state, &tool.site_id).into_iter();
             let mut others = others
@@ -61,7 +58,7 @@ impl Action for ToolConnect {
                 .filter_map(|it| it.wiring);
             ensure(
                 !others.any(|it| it.machine_id == wiring.machine_id && collides(&it, wiring)),
-                || exists("tool.device_taken", "Another tool has this plug or reader."),
+                || exists(reason!("tool.device_taken")),
             )?;
         }
         let tested = |it: ToolWiring| (it.machine_id, it.plug, it.extractor, it.busy_watts > 0);
@@ -88,7 +85,7 @@ impl Action for ToolTest {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let tool = managed_tool(view.state, caller, &self.tool_id)?;
         ensure(tool.session_id.is_empty(), || {
-            precond("tool.in_use", "Somebody is using this tool.")
+            precond(reason!("tool.in_use"))
         })?;
         let machine_id = sessions::require_agent(view, &tool)?;
         Ok((Box::new(tool), machine_id))

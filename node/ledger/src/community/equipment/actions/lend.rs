@@ -21,7 +21,7 @@ impl Action for AssetLend {
         ids::day_or_none("until_on", &self.until_on)?;
         ensure(
             !self.member_id.is_empty() || self.until_on.is_empty(),
-            || invalid("asset.until", "until_on", "What is back has no last day."),
+            || invalid("until_on", reason!("asset.until/returned")),
         )
     }
 
@@ -40,18 +40,15 @@ impl Action for AssetLend {
         asset.until_on.clone_from(until_on);
         if member_id.is_empty() {
             ensure(!holder.is_empty(), || {
-                precond("asset.state", "Nobody has it.")
+                precond(reason!("asset.state/not_lent"))
             })?;
             return Ok((asset, format!("took it back from {holder}")));
         }
         ensure(holder.is_empty() || holder == *member_id, || {
-            precond(
-                "asset.lent",
-                format!("{holder} has it: take it back first."),
-            )
+            precond(reason!("asset.lent/held", holder))
         })?;
         ensure(asset.to_site_id.is_empty(), || {
-            precond("asset.state", "It is on its way to another site.")
+            precond(reason!("asset.state/in_transit"))
         })?;
         ensure(
             members::suspension::is_active_at(
@@ -59,10 +56,10 @@ impl Action for AssetLend {
                 &members::require(view.state, member_id)?,
                 &asset.site_id,
             ),
-            || denied("member.status", "Their membership is not active."),
+            || denied(reason!("member.status/theirs")),
         )?;
         ensure(until_on.is_empty() || *until_on >= today, || {
-            invalid("asset.until", "until_on", format!("{until_on} is past."))
+            invalid("until_on", reason!("asset.until/past", until_on))
         })?;
         equipment::require_free(&asset, member_id, &today, until_on)?;
         asset.reservations.retain(|one| {

@@ -24,10 +24,10 @@ impl Action for AssetMove {
         let to = std::mem::take(&mut asset.to_site_id);
         if self.arrived {
             ensure(!to.is_empty(), || {
-                precond("asset.state", "It is not on its way.")
+                precond(reason!("asset.state/not_in_transit"))
             })?;
             ensure([&to, &asset.site_id].contains(&&self.site_id), || {
-                invalid("asset.site", "site_id", format!("It was sent to {to}."))
+                invalid("site_id", reason!("asset.site/destination", to))
             })?;
             asset.site_id = rights::site(view.state, caller, Self::ACTION, &self.site_id)?.id;
             return Ok(asset);
@@ -36,16 +36,13 @@ impl Action for AssetMove {
         let is_other = self.site_id != asset.site_id
             && rights::known_site(view.state, caller, &self.site_id).is_ok();
         ensure(is_other, || {
-            invalid("asset.site", "site_id", "Name another site that there is.")
+            invalid("site_id", reason!("asset.site/unknown"))
         })?;
         ensure(to.is_empty(), || {
-            precond("asset.state", format!("It is on its way to {to}."))
+            precond(reason!("asset.state/in_transit_to", to))
         })?;
         ensure(asset.holder_id.is_empty(), || {
-            precond(
-                "asset.lent",
-                format!("{} has it: take it back first.", asset.holder_id),
-            )
+            precond(reason!("asset.lent/held", holder = asset.holder_id))
         })?;
         equipment::require_free(&asset, &MemberId::NONE, &today.to_string(), "")?;
         asset.to_site_id.clone_from(&self.site_id);

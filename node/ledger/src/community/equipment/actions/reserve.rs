@@ -26,12 +26,7 @@ fn cancel(
         .reservations
         .iter()
         .position(|one| one.from_on == from_on);
-    let at = at.ok_or_else(|| {
-        not_found(
-            "asset.reservation",
-            format!("No reservation begins on {from_on}."),
-        )
-    })?;
+    let at = at.ok_or_else(|| not_found(reason!("asset.reservation", from_on)))?;
     let whose = asset.reservations.remove(at).member_id;
     if whose != caller.member_id()? {
         rights::require_admin_key(view.state, caller, &asset.site_id, Permission::Stock)?;
@@ -66,23 +61,22 @@ impl Action for AssetReserve {
         .clone();
         let (from, until) = (dues::day(&from_on), dues::day(&until_on));
         ensure((0..=366).contains(&today.until(from)), || {
-            invalid(
-                "asset.days",
-                "from_on",
-                "It begins within a year from today.",
-            )
+            invalid("from_on", reason!("asset.days/start"))
         })?;
         ensure((0..90).contains(&from.until(until)), || {
-            invalid("asset.days", "until_on", "It lasts 1 to 90 days.")
+            invalid("until_on", reason!("asset.days/length"))
         })?;
         ensure(asset.to_site_id.is_empty(), || {
-            precond("asset.state", "It is on its way to another site.")
+            precond(reason!("asset.state/in_transit"))
         })?;
         let is_back = asset.holder_id.is_empty()
             || asset.holder_id == own
             || (!asset.until_on.is_empty() && asset.until_on < from_on);
         ensure(is_back, || {
-            precond("asset.lent", format!("{} has it then.", asset.holder_id))
+            precond(reason!(
+                "asset.lent/reserved_days",
+                holder_id = asset.holder_id
+            ))
         })?;
         equipment::require_free(&asset, &MemberId::NONE, &from_on, &until_on)?;
         let has_room = asset.reservations.len() < RESERVATIONS_MAX
@@ -93,12 +87,11 @@ impl Action for AssetReserve {
                 .count()
                 < EACH_MAX;
         ensure(has_room, || {
-            exhausted(
+            exhausted(reason!(
                 "asset.reservations",
-                format!(
-                    "An asset has {RESERVATIONS_MAX} reservations at most, {EACH_MAX} of one member."
-                ),
-            )
+                reservations_max = RESERVATIONS_MAX,
+                each_max = EACH_MAX
+            ))
         })?;
         let what = format!("reserved it from {from_on} to {until_on}");
         asset.reservations.push(Reservation {

@@ -26,21 +26,14 @@ impl Action for AssetSet {
         let before = equipment::find(view.state, &self.asset_id).unwrap_or_default();
         ensure(
             before.version == 0 || before.site_id == self.site_id,
-            || {
-                exists(
-                    "asset.id",
-                    "Another site's asset has this id: take another one.",
-                )
-            },
+            || exists(reason!("asset.id")),
         )?;
         ensure(self.expected_version == before.version, || {
-            aborted(
+            aborted(reason!(
                 "asset.version",
-                format!(
-                    "The asset is at version {}, not {}.",
-                    before.version, self.expected_version
-                ),
-            )
+                version = before.version,
+                expected_version = self.expected_version
+            ))
         })?;
         let version = before.version + 1;
         let kept = if self.retired {

@@ -38,24 +38,18 @@ impl Action for MessageEdit {
                 visibility::is_in(state, &messages::readers(one), own)
                     || rights::has(state, own, &self.site_id, Permission::People)
             });
-        let mut message = found
-            .ok_or_else(|| not_found("message", "There is no such message, or it is removed."))?;
+        let mut message = found.ok_or_else(|| not_found(reason!("message")))?;
         let moderates = self.remove
             && rights::require_admin_key(state, caller, &self.site_id, Permission::People).is_ok();
         ensure(message.author_id == own || moderates, || {
-            denied(
-                "message.author",
-                format!("This is the message of {}.", message.author_id),
-            )
+            denied(reason!("message.author", author_id = message.author_id))
         })?;
         ensure(self.expected_version == message.version, || {
-            aborted(
+            aborted(reason!(
                 "message.version",
-                format!(
-                    "The message is at version {}, not {}.",
-                    message.version, self.expected_version
-                ),
-            )
+                version = message.version,
+                expected_version = self.expected_version
+            ))
         })?;
         message.version += 1;
         if self.remove {
@@ -68,10 +62,7 @@ impl Action for MessageEdit {
         }
         messages::require_writer(view, caller, &self.site_id)?;
         ensure(message.earlier.len() < EDITS_MAX, || {
-            exhausted(
-                "message.edits",
-                format!("A message is edited {EDITS_MAX} times at most: write a new one."),
-            )
+            exhausted(reason!("message.edits", max = EDITS_MAX))
         })?;
         let text = std::mem::replace(&mut message.text, self.text.clone());
         message.earlier.push(EarlierText {

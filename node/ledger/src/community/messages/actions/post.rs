@@ -22,11 +22,7 @@ impl Action for MessagePost {
         ids::id("site_id", &self.site_id)?;
         ids::id_or_none("group", &self.group)?;
         ensure(self.member_ids.len() <= NAMED_MAX, || {
-            invalid(
-                "message.readers",
-                "member_ids",
-                format!("A message names {NAMED_MAX} members at most."),
-            )
+            invalid("member_ids", reason!("message.readers", max = NAMED_MAX))
         })?;
         self.member_ids
             .iter()
@@ -42,15 +38,12 @@ impl Action for MessagePost {
             let may = groups::is_role(group)
                 || rights::require_admin_key(state, caller, site_id, Permission::People).is_ok();
             ensure(may && groups::has_members(state, site_id, group), || {
-                not_found(
-                    "message.group",
-                    format!("Nobody at {site_id} is in a group {group} that you may write to."),
-                )
+                not_found(reason!("message.group", site_id, group))
             })?;
         }
         for id in &self.member_ids {
             ensure(rights::belongs(state, id, site_id), || {
-                not_found("message.member", format!("{site_id} has no member {id}."))
+                not_found(reason!("message.member", site_id, id))
             })?;
         }
         Ok(caller.member_id()?.to_owned())

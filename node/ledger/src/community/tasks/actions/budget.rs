@@ -23,10 +23,7 @@ pub(super) fn require(
 ) -> Result<(), Refusal> {
     let has = books::budget_sats(state, site_id);
     ensure(sats <= has, || {
-        precond(
-            "budget.balance",
-            format!("The site's budget has {has} sats, not {sats}: put some in first."),
-        )
+        precond(reason!("budget.balance", has, sats))
     })?;
     tabs::has_room(state, member_id, sats)
 }

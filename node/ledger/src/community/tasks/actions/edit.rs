@@ -31,10 +31,7 @@ pub(super) fn require_say(
         }
         PromiseKind::Chore => Ok(()),
         _ => ensure(caller.member_id()? == task.by_id, || {
-            denied(
-                "promise.own",
-                format!("This is the promise of {}.", task.by_id),
-            )
+            denied(reason!("promise.own", by_id = task.by_id))
         }),
     }
 }
@@ -79,10 +76,7 @@ impl Action for PromiseEdit {
         merge::merge(&mut task, &before, &after, &by);
         fields::check_count("after", &task.says().tags)?;
         ensure(task.conflicts.len() <= CONFLICTS_MAX, || {
-            exhausted(
-                "promise.conflicts",
-                format!("It has {CONFLICTS_MAX} conflicts: settle some first."),
-            )
+            exhausted(reason!("promise.conflicts", max = CONFLICTS_MAX))
         })?;
         let (now, then) = (task.says(), was.says());
         let (is_moved, grows_anew) = (

@@ -32,18 +32,11 @@ impl Action for ListLeave {
                 .iter()
                 .filter(|one| one.is_open())
                 .count();
-            ensure(open == 0, || {
-                precond(
-                    "list.open",
-                    format!(
-                        "{open} of its promises are open: end them, or put them into the trash."
-                    ),
-                )
-            })?;
+            ensure(open == 0, || precond(reason!("list.open", open)))?;
             list.removed = true;
         } else {
             ensure(list.member_ids.iter().any(|one| one == id), || {
-                precond("list.own", "This list is your own, or your site's.")
+                precond(reason!("list.own"))
             })?;
             list.member_ids.retain(|one| one != id);
         }

@@ -35,12 +35,7 @@ fn fresh(state: &dyn StateRead, caller: &Caller, site_id: &SiteId) -> Result<Pro
     ids::require_free(lists::find(state, &list.id).is_none())?;
     ensure(
         state.scan(&keys::siblings(&list), None, LISTS_MAX).len() < LISTS_MAX,
-        || {
-            exhausted(
-                "list.count",
-                format!("A member or site has {LISTS_MAX} lists at most: remove one."),
-            )
-        },
+        || exhausted(reason!("list.count", max = LISTS_MAX)),
     )?;
     Ok(list)
 }
@@ -53,11 +48,7 @@ impl Action for ListSet {
         ids::id_or_none("site_id", &self.site_id)?;
         ids::name("name", &self.name)?;
         ensure(self.member_ids.len() <= MEMBERS_MAX, || {
-            invalid(
-                "list.members",
-                "member_ids",
-                format!("A list is shared with {MEMBERS_MAX} members at most."),
-            )
+            invalid("member_ids", reason!("list.members", max = MEMBERS_MAX))
         })?;
         self.member_ids
             .iter()
@@ -72,16 +63,14 @@ impl Action for ListSet {
         lists::require_custodian(view.state, caller, &list)?;
         ensure(
             self.site_id.is_empty() || self.site_id == list.site_id,
-            || invalid("list.site", "site_id", "A list stays whose it is."),
+            || invalid("site_id", reason!("list.site")),
         )?;
         ensure(self.expected_version == list.version, || {
-            aborted(
+            aborted(reason!(
                 "list.version",
-                format!(
-                    "The list is at version {}, not {}.",
-                    list.version, self.expected_version
-                ),
-            )
+                version = list.version,
+                expected_version = self.expected_version
+            ))
         })?;
         for id in self
             .member_ids

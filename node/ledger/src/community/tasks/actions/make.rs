@@ -24,15 +24,11 @@ impl Action for PromiseMake {
         ids::id_or_none("promise_id", &self.promise_id)?;
         ids::id_or_none("to_id", &self.to_id)?;
         ensure(self.kind() != PromiseKind::Unspecified, || {
-            invalid(
-                "promise.kind",
-                "kind",
-                "It is a chore, a pledge or a settlement.",
-            )
+            invalid("kind", reason!("promise.kind/unknown"))
         })?;
         ensure(
             self.kind() != PromiseKind::Chore || self.to_id.is_empty(),
-            || invalid("promise.to", "to_id", "A chore is done for all."),
+            || invalid("to_id", reason!("promise.to/chore")),
         )?;
         let typed = self.fields.clone().unwrap_or_default();
         fields::check("fields", &typed, true)?;
@@ -53,13 +49,7 @@ impl Action for PromiseMake {
         }
         ensure(
             self.to_id.is_empty() || (self.to_id != own && lists::has(state, &list, &self.to_id)),
-            || {
-                invalid(
-                    "promise.to",
-                    "to_id",
-                    "It is promised to somebody else who has the list.",
-                )
-            },
+            || invalid("to_id", reason!("promise.to/member")),
         )?;
         let id = if self.promise_id.is_empty() {
             ids::fresh('p', caller)
@@ -67,15 +57,10 @@ impl Action for PromiseMake {
             self.promise_id.clone()
         };
         ensure(tasks::row(state, &list.id, &id).is_none(), || {
-            exists("promise.id", format!("The list has or had a promise {id}."))
+            exists(reason!("promise.id", id))
         })?;
         ensure(tasks::clock(state, &list.id).rows < ROWS_MAX, || {
-            exhausted(
-                "promise.count",
-                format!(
-                    "A list has {ROWS_MAX} promises at most, with those deleted lately: make another one."
-                ),
-            )
+            exhausted(reason!("promise.count", max = ROWS_MAX))
         })?;
         typed.tags = fields::tags(&typed.tags).into_iter().collect();
         let task = Promise {

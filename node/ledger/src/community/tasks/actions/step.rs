@@ -31,13 +31,10 @@ impl Plan {
     fn claim(&mut self, view: &View<'_>, own: &MemberId) -> Result<(), Refusal> {
         let task = &mut self.task;
         ensure(task.kind() == Chore, || {
-            precond("promise.kind", "Only a chore is claimed.")
+            precond(reason!("promise.kind/claim"))
         })?;
         ensure(task.by_id.is_empty(), || {
-            precond(
-                "promise.claimed",
-                format!("{} has claimed it already.", task.by_id),
-            )
+            precond(reason!("promise.claimed", by_id = task.by_id))
         })?;
         task.reward_sats = task.worth_sats(view.time_ms);
         task.claimed_at_ms = view.time_ms;
@@ -52,13 +49,10 @@ impl Plan {
         }
         let Self { list, task, .. } = self;
         ensure(task.by_id == own, || {
-            denied(
-                "promise.own",
-                format!("This is the promise of {}.", task.by_id),
-            )
+            denied(reason!("promise.own", by_id = task.by_id))
         })?;
         ensure(task.state() == Pending, || {
-            precond("promise.state", "It waits to be confirmed.")
+            precond(reason!("promise.state/unconfirmed"))
         })?;
         task.set_state(Done);
         let sats = task.says().sats;
@@ -69,7 +63,7 @@ impl Plan {
             let tab = tabs::view(view.state, own);
             ensure(
                 tab.balance_sats >= SignedSats::ZERO && tab.debt_sats == Sats::ZERO,
-                || precond("tab.balance", "Your tab is below zero: top it up first."),
+                || precond(reason!("tab.balance/negative")),
             )?;
             self.pays_sats = Some(Sats::ZERO);
         } else {
@@ -86,19 +80,11 @@ impl Plan {
     fn require_other_side(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
         let (own, task) = (caller.member_id()?, &self.task);
         ensure(!task.by_id.is_empty(), || {
-            precond("promise.state", "Nobody has claimed it.")
+            precond(reason!("promise.state/unclaimed"))
         })?;
-        ensure(own != task.by_id, || {
-            denied(
-                "promise.confirm",
-                "This is for the other side: nobody confirms their own promise.",
-            )
-        })?;
+        ensure(own != task.by_id, || denied(reason!("promise.confirm/own")))?;
         ensure(task.to_id.is_empty() || task.to_id == own, || {
-            denied(
-                "promise.confirm",
-                format!("It is promised to {}.", task.to_id),
-            )
+            denied(reason!("promise.confirm/other_member", to_id = task.to_id))
         })?;
         if task.reward_sats > Sats::ZERO {
             lists::require_treasurer(view.state, caller, &self.list)?;
@@ -124,14 +110,10 @@ impl Plan {
         }
         let task = &mut self.task;
         ensure(task.is_trashed() != (step == Move::Trash), || {
-            precond(
-                "promise.state",
-                if task.is_trashed() {
-                    "It is in the trash already."
-                } else {
-                    "It is not in the trash."
-                },
-            )
+            precond(match task.is_trashed() {
+                true => reason!("promise.state/trashed"),
+                false => reason!("promise.state/not_trashed"),
+            })
         })?;
         match step {
             Move::Trash => task.kept_until_ms = view.time_ms + time::KEPT_MS,
@@ -153,7 +135,7 @@ impl Plan {
             Move::Done => self.done(view, caller, step.sats)?,
             Move::Release => {
                 ensure(self.task.kind() == Chore, || {
-                    precond("promise.kind", "Only a chore is released.")
+                    precond(reason!("promise.kind/release"))
                 })?;
                 if self.task.by_id != own {
                     self.require_other_side(view, caller)?;
@@ -173,7 +155,7 @@ impl Plan {
             Move::Refuse => {
                 self.require_other_side(view, caller)?;
                 ensure(self.task.state() == Done, || {
-                    precond("promise.state", "Nobody has said that it is done.")
+                    precond(reason!("promise.state/not_done"))
                 })?;
                 self.task.set_state(Pending);
             }
@@ -188,10 +170,7 @@ impl Plan {
 
 fn require_seen(sats: Sats, seen: Sats) -> Result<(), Refusal> {
     ensure(sats <= seen, || {
-        aborted(
-            "promise.sats",
-            format!("This would pay {sats} sats, not {seen}: look at it again."),
-        )
+        aborted(reason!("promise.sats", sats, seen))
     })
 }
 
@@ -202,7 +181,7 @@ impl Action for PromiseStep {
         ids::id("list_id", &self.list_id)?;
         ids::id("promise_id", &self.promise_id)?;
         ensure(self.step() != Move::Unspecified, || {
-            invalid("promise.step", "step", "Say which step it is.")
+            invalid("step", reason!("promise.step"))
         })
     }
 
@@ -219,16 +198,14 @@ impl Action for PromiseStep {
             return Ok(plan);
         }
         ensure(plan.task.is_open(), || {
-            precond("promise.state", "It has ended, or is in the trash.")
+            precond(reason!("promise.state/ended"))
         })?;
         ensure(self.round == plan.task.round, || {
-            aborted(
+            aborted(reason!(
                 "promise.round",
-                format!(
-                    "That was for round {}, and it is round {} now.",
-                    self.round, plan.task.round
-                ),
-            )
+                given_round = self.round,
+                round = plan.task.round
+            ))
         })?;
         plan.take(view, caller, self)?;
         Ok(plan)

@@ -18,15 +18,12 @@ impl Action for DecisionApprove {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<OpenDecision, Refusal> {
         let open = open::find(view.state, &self.decision_id)?;
         ensure(open::of(&open).expires_at_ms > view.time_ms, || {
-            precond("decision.expired", "The proposal has expired.")
+            precond(reason!("decision.expired"))
         })?;
         let by = caller.member_id()?;
         let own = open.approvals.iter().any(|one| one.member_id == by);
         ensure(!own && open.effective_at_ms == 0, || {
-            exists(
-                "decision.approval",
-                "You have approved this, or enough others have.",
-            )
+            exists(reason!("decision.approval"))
         })?;
         Ok(open)
     }

@@ -17,33 +17,24 @@ impl Action for FederationPause {
     fn check(&self) -> Result<(), Refusal> {
         ids::text("reason", &self.reason)?;
         ensure(!self.reason.is_empty(), || {
-            invalid(
-                "federation.reason",
-                "reason",
-                "Say why: everybody will ask.",
-            )
+            invalid("reason", reason!("federation.reason"))
         })?;
         ensure(self.part() != FederationPart::Unspecified, || {
-            let message = "Sales, payouts or sign-ins can be paused.";
-            invalid("federation.part", "part", message)
+            invalid("part", reason!("federation.part"))
         })
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
         let paused = decided::present(view.state).paused;
         ensure(!paused.iter().any(|one| one.part == self.part), || {
-            exists("federation.paused", "That is paused already.")
+            exists(reason!("federation.paused/already"))
         })?;
         // Otherwise one operator could keep everything paused against all the others.
         let overruled = keys::overruled(self.part, caller.member_id()?);
         let at_ms = tables::read::<u64>(view.state, &overruled);
         ensure(
             at_ms.is_none_or(|at_ms| at_ms + DAY_MS <= view.time_ms),
-            || {
-                let message = "The operators ended your last pause of this less than a day ago. If it is \
-                   urgent, ask another operator to pause it.";
-                precond("federation.overruled", message)
-            },
+            || precond(reason!("federation.overruled")),
         )
     }
 

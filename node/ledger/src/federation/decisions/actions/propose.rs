@@ -15,10 +15,10 @@ impl Action for DecisionPropose {
     type Plan = OpenDecision;
 
     fn check(&self) -> Result<(), Refusal> {
-        let decision = self.decision.as_ref().ok_or_else(|| {
-            let message = "What is to be decided is missing.";
-            invalid("decision.kind", "decision", message)
-        })?;
+        let decision = self
+            .decision
+            .as_ref()
+            .ok_or_else(|| invalid("decision", reason!("decision.kind/missing")))?;
         ids::text("decision.reason", &decision.reason)
     }
 
@@ -26,8 +26,7 @@ impl Action for DecisionPropose {
         let decision = self.decision.clone().unwrap_or_default();
         let ahead_ms = decision.expires_at_ms.saturating_sub(view.time_ms);
         ensure((1..=open::AHEAD_MS_MAX).contains(&ahead_ms), || {
-            let message = "A proposal waits for approvals, and at most 30 days.";
-            precond("decision.expiry", message)
+            precond(reason!("decision.expiry"))
         })?;
         effect::check(view, &decision)?;
         effect::require_proposer(view.state, &decision, caller.member_id()?)?;
@@ -53,10 +52,7 @@ pub(crate) fn prepare(
     let count = all.iter().filter(|one| !open::is_request(one)).count();
     ensure(
         own < open::PER_OPERATOR_MAX && count < open::OPEN_MAX,
-        || {
-            let message = format!("{count} proposals are open, {own} of them yours.");
-            exhausted("decision.open", message)
-        },
+        || exhausted(reason!("decision.open", count, own)),
     )?;
     let cluster = tables::meta(view.state).cluster;
     let open = OpenDecision {
@@ -69,12 +65,7 @@ pub(crate) fn prepare(
         let same = recovers(other).is_some() && recovers(other) == recovers(&open);
         other.id == open.id || (same && other.effective_at_ms > 0)
     });
-    ensure(other.is_none(), || {
-        exists(
-            "decision.id",
-            "This is proposed or about to take effect already.",
-        )
-    })?;
+    ensure(other.is_none(), || exists(reason!("decision.id/exists")))?;
     Ok(open)
 }
 

@@ -59,18 +59,10 @@ impl Action for RecoveryRequest {
         // Anybody can apply, and so could use up the places.
         let is_stranger = people::home(state, id).is_empty()
             && club_records::membership(state, id).is_ok_and(|one| one.joined_on.is_empty());
-        ensure(!is_stranger, || {
-            precond(
-                "recovery.applicant",
-                "You can ask for this once the club has accepted you.",
-            )
-        })?;
+        ensure(!is_stranger, || precond(reason!("recovery.applicant")))?;
         let all = open::all(state);
         ensure(all.iter().all(|one| recovers(one) != Some(id)), || {
-            exists(
-                "recovery.open",
-                "There is such a request already. Cancel it first.",
-            )
+            exists(reason!("recovery.open"))
         })?;
         let operator_id = operator_of(state, id);
         let waiting = all
@@ -78,12 +70,7 @@ impl Action for RecoveryRequest {
             .filter(|one| is_request(one) && operator_of(state, &one.proposed_by) == operator_id);
         ensure(
             waiting.count() < PER_OPERATOR_MAX && requests(id).allows(view),
-            || {
-                exhausted(
-                    "recovery.count",
-                    "There have been too many such requests. Try again tomorrow, or ask an operator.",
-                )
-            },
+            || exhausted(reason!("recovery.count")),
         )?;
         Ok(OpenDecision {
             id: decision_id(&tables::meta(state).cluster, &decision),

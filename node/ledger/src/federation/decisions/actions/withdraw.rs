@@ -52,12 +52,7 @@ impl Action for DecisionWithdraw {
         let open = open::find(view.state, &self.decision_id)?;
         ensure(
             !open.is_disputed || !is_frozen_objector(view, caller, &open),
-            || {
-                precond(
-                    "recovery.disputed",
-                    "An objection is on record already. Talk to the operators, who decide now.",
-                )
-            },
+            || precond(reason!("recovery.disputed")),
         )?;
         let approved = open.approvals.iter().any(|one| one.member_id == by);
         let with_admin_key = caller
@@ -71,18 +66,11 @@ impl Action for DecisionWithdraw {
             let is_responsible = operator_of(view.state, &open.proposed_by) == by
                 && caller.require(&[Role::Operator]).is_ok();
             ensure(is_responsible && with_admin_key, || {
-                denied(
-                    "recovery.decline",
-                    "Only the operator of the member's club can decline this.",
-                )
+                denied(reason!("recovery.decline"))
             })?;
             return Ok(open);
         }
-        ensure(may, || {
-            let message = "This is for who would lose a key, and for who has proposed or approved \
-                           it, with a key for the desk.";
-            denied("decision.withdraw", message)
-        })?;
+        ensure(may, || denied(reason!("decision.withdraw")))?;
         Ok(open)
     }
 

@@ -39,10 +39,7 @@ impl Action for PartnerOpen {
             .filter(|id| operator_of(id) == operator_of(&self.site_id));
         // A handover can leave an operator with more, who must still be able to close them.
         ensure(self.close || own.count() <= SITES_MAX, || {
-            exhausted(
-                "partner.sites",
-                format!("{SITES_MAX} sites are open at most: open one that is above others."),
-            )
+            exhausted(reason!("partner.sites", max = SITES_MAX))
         })?;
         Ok(partner)
     }
@@ -64,7 +61,7 @@ impl Action for PartnerEnd {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Partner, Refusal> {
         let partner = partners::find(view.state, &self.partner_id)?;
         ensure(partner.ended_by.is_empty(), || {
-            precond("partner.ended", "It has been ended already.")
+            precond(reason!("partner.ended/already"))
         })?;
         Ok(Partner {
             ended_by: caller.member_id()?.to_owned(),

@@ -61,10 +61,7 @@ impl Action for PartnerPay {
         let (account, due) = money::payable(view, &partner);
         let amount_sats = due.min(payouts::left(view));
         ensure(amount_sats > Sats::ZERO, || {
-            precond(
-                "payout.nothing",
-                "Nothing is due, or the limits for payouts leave nothing today.",
-            )
+            precond(reason!("payout.nothing/due"))
         })?;
         let address = partner.theirs.unwrap_or_default().address;
         let source = Source {

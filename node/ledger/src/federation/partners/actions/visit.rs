@@ -23,13 +23,7 @@ impl Action for VisitBegin {
         }
         ensure(
             self.purse_sats <= self.day_sats && self.day_sats <= SATS_MAX,
-            || {
-                invalid(
-                    "visit.sums",
-                    "day_sats",
-                    "The sum for a day is at least what is taken along.",
-                )
-            },
+            || invalid("day_sats", reason!("visit.sums")),
         )
     }
 
@@ -38,19 +32,13 @@ impl Action for VisitBegin {
         let member = members::require(view.state, caller.member_id()?)?;
         let partner = partners::find(view.state, &self.partner_id)?;
         ensure(partner.is_in_force(), || {
-            precond(
-                "partner.ended",
-                "No contract with that federation is in force.",
-            )
+            precond(reason!("partner.ended/no_contract"))
         })?;
         messages::require_room(&partner)?;
         partners::limits::require_visit(view, &partner.id, &member.id)?;
         club_records::require_unlocked(view.state, &member.id, &SiteId::NONE)?;
         ensure(member.status() == MemberStatus::Active, || {
-            denied(
-                "member.status",
-                "Your home has suspended you, and does not vouch for a visit.",
-            )
+            denied(reason!("member.status/home"))
         })?;
         members::limits::require_undisputed(view, &member.id)?;
         let signs_there = self.invitation_key.is_empty();
@@ -59,11 +47,7 @@ impl Action for VisitBegin {
             .iter()
             .all(|one| one.key != caller.key || one.public.is_empty());
         ensure(is_plain || !signs_there, || {
-            invalid(
-                "visit.key",
-                "invitation_key",
-                "A key of this kind cannot sign there: bring an invitation.",
-            )
+            invalid("invitation_key", reason!("visit.key"))
         })?;
         let mut visit = visits::find(view.state, &partner.id, &member.id).unwrap_or_default();
         if visit.told.as_ref().is_none_or(|reported| reported.ended) {
@@ -119,7 +103,7 @@ impl Action for VisitEnd {
             |one: &PartnerVisit| one.told.as_ref().is_some_and(|reported| !reported.ended);
         visit
             .filter(goes_on)
-            .ok_or_else(|| not_found("visit", "You are no guest there."))
+            .ok_or_else(|| not_found(reason!("visit")))
     }
 
     fn execute(self, visit: PartnerVisit, scope: &mut Scope<'_>, _: &Caller) -> String {

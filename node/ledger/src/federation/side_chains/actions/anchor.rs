@@ -29,22 +29,14 @@ impl Action for ChainsAnchor {
         let holds = |it: &Certificate| roster.is_some_and(|roster| it.verify(&roster, &id).is_ok());
         let certificate = Certificate::decode(&self.certificate).ok().filter(holds);
         let header = certificate
-            .ok_or_else(|| {
-                unauth(
-                    "chain.certificate",
-                    "The chain's nodes have not signed this.",
-                )
-            })?
+            .ok_or_else(|| unauth(reason!("chain.certificate")))?
             .header;
         let is_new = chain
             .anchor
             .as_ref()
             .is_none_or(|last| last.height < header.index);
         ensure(is_new && !chain.closed, || {
-            aborted(
-                "chain.anchor",
-                "A later block is anchored, or the chain is closed.",
-            )
+            aborted(reason!("chain.anchor/outdated"))
         })?;
         let anchor = Anchor {
             height: header.index,

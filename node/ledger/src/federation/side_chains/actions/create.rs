@@ -21,18 +21,10 @@ impl Action for ChainsCreate {
         ids::id("name", &self.name)?;
         ids::id("site_id", &self.site_id)?;
         ensure((3..100).contains(&self.port_offset), || {
-            invalid(
-                "chain.port",
-                "port_offset",
-                "The offset of the port is 3 to 99.",
-            )
+            invalid("port_offset", reason!("chain.port/range"))
         })?;
         ensure(self.anchor_s <= 3_600, || {
-            invalid(
-                "chain.anchor",
-                "anchor_s",
-                "A chain is anchored once an hour at least.",
-            )
+            invalid("anchor_s", reason!("chain.anchor/interval"))
         })
     }
 
@@ -41,13 +33,7 @@ impl Action for ChainsCreate {
         rights::site(state, caller, Self::ACTION, &self.site_id)?;
         ensure(
             self.name != "main" && side_chains::find(state, &self.name).is_err(),
-            || {
-                invalid(
-                    "chain.name",
-                    "name",
-                    "A chain has this name, or has had it.",
-                )
-            },
+            || invalid("name", reason!("chain.name")),
         )?;
         self.nodes
             .iter()
@@ -66,11 +52,10 @@ impl Action for ChainsCreate {
             .iter()
             .find(|one| one.port_offset == self.port_offset && shares(one))
         {
-            let message = format!(
-                "Chain {} has this port at one of the nodes: take another offset.",
-                other.name
-            );
-            return Err(invalid("chain.port", "port_offset", message));
+            return Err(invalid(
+                "port_offset",
+                reason!("chain.port/taken", name = other.name),
+            ));
         }
         Ok(SideChain {
             name: self.name.clone(),

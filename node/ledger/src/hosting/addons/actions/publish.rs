@@ -32,24 +32,14 @@ impl Action for ReleasePublish {
         manifest::check(&self.manifest.clone().unwrap_or_default())?;
         ensure(
             self.healthy_s < self.patience_s && self.patience_s <= TIMEOUT_S_MAX,
-            || {
-                invalid(
-                    "release.patience",
-                    "patience_s",
-                    "A stage has more time than it must be healthy for, and a day at most.",
-                )
-            },
+            || invalid("patience_s", reason!("release.patience")),
         )?;
         let mut seen = BTreeSet::new();
         let are_good = self.stages.iter().all(|stage| {
             !stage.site_ids.is_empty() && stage.site_ids.iter().all(|id| seen.insert(id))
         });
         ensure(are_good && self.stages.len() <= STAGES_MAX, || {
-            invalid(
-                "release.stages",
-                "stages",
-                "There are ten stages at most. Each has a site, and no site is named twice.",
-            )
+            invalid("stages", reason!("release.stages/list"))
         })?;
         seen.iter().try_for_each(|id| ids::id("stages", id))
     }
@@ -64,10 +54,7 @@ impl Action for ReleasePublish {
             .map(|one| one.site_id)
             .collect();
         ensure(!site_ids.is_empty(), || {
-            denied(
-                "release.publisher",
-                format!("No site has named you the publisher of {id}."),
-            )
+            denied(reason!("release.publisher/not_named", id))
         })?;
         if let Some(other) = self
             .stages
@@ -75,16 +62,10 @@ impl Action for ReleasePublish {
             .flat_map(|stage| &stage.site_ids)
             .find(|one| !site_ids.contains(one))
         {
-            return Err(denied(
-                "release.target",
-                format!("Site {other} has not named you the publisher of {id}."),
-            ));
+            return Err(denied(reason!("release.target", other, id)));
         }
         ensure(rollout::rolling(state, publisher_id, id).is_none(), || {
-            precond(
-                "release.rolling",
-                "Another release is on its way: wait for it, or undo it.",
-            )
+            precond(reason!("release.rolling"))
         })?;
         if let Some(Cage::MicroVm(machine)) = self.manifest.as_ref().and_then(|it| it.cage.as_ref())
         {
@@ -104,10 +85,7 @@ impl Action for ReleasePublish {
                     .any(|named| named == one)
         });
         ensure(!site_ids.is_empty(), || {
-            precond(
-                "release.stages",
-                "No site of the earlier releases is left: name the stages.",
-            )
+            precond(reason!("release.stages/no_site"))
         })?;
         Ok(vec![ReleaseStage { site_ids }])
     }
@@ -144,11 +122,6 @@ fn require_file(state: &dyn StateRead, caller: &Caller, digest: &[u8]) -> Result
     ensure(
         same.iter()
             .any(|one| opens(state, &reader, &one.site_id, one.shown_to())),
-        || {
-            not_found(
-                "file",
-                "Kernel and initrd must be files that you may open: `dctrl files put` brings them.",
-            )
-        },
+        || not_found(reason!("file/kernel")),
     )
 }

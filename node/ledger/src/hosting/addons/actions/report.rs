@@ -18,7 +18,7 @@ impl Action for AddonReport {
     fn check(&self) -> Result<(), Refusal> {
         addons::check_ids(&self.site_id, &self.id)?;
         ensure(self.health() != AddonHealth::Starting, || {
-            invalid("addon.health", "health", "Say how it fares.")
+            invalid("health", reason!("addon.health"))
         })?;
         ids::text("words", &self.words)
     }
@@ -26,10 +26,10 @@ impl Action for AddonReport {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Addon, Refusal> {
         let addon = addons::find(view.state, &self.site_id, &self.id)?;
         ensure(addon.node == nodes::name(view.state, caller), || {
-            denied("addon.node", "Another node runs it.")
+            denied(reason!("addon.node"))
         })?;
         ensure(addon.release == self.release && self.release > 0, || {
-            aborted("addon.release", "It is to run another release.")
+            aborted(reason!("addon.release"))
         })?;
         Ok(addon)
     }

@@ -40,9 +40,7 @@ impl Action for AddonSet {
         );
         let has_room = all.iter().filter(|one| top(&one.site_id) == own).count() < AT_A_SITE_MAX;
         ensure(has_room, || {
-            let message =
-                format!("A site and all below it can have {AT_A_SITE_MAX} add-ons at most.");
-            exhausted("addon.count", message)
+            exhausted(reason!("addon.count/site", max = AT_A_SITE_MAX))
         })?;
         Ok(Addon::default())
     }

@@ -21,25 +21,21 @@ impl Action for ReleaseUndo {
         caller.require_full()?;
         let release = releases::find(view.state, caller.member_id()?, &self.addon_id, self.number);
         let release = release.ok_or_else(|| {
-            not_found(
-                "release",
-                format!("You have no release {} of {}.", self.number, self.addon_id),
-            )
+            not_found(reason!(
+                "release/number",
+                number = self.number,
+                addon_id = self.addon_id
+            ))
         })?;
         ensure(release.state() != ReleaseState::RolledBack, || {
-            precond("release.state", "It is rolled back already.")
+            precond(reason!("release.state"))
         })?;
         let reached = rollout::reached(view.state, &release);
         let may = reached.is_empty()
             || reached
                 .iter()
                 .any(|one| authority::has_publisher(view, one));
-        ensure(may, || {
-            denied(
-                "release.publisher",
-                "You no longer publish for any site that runs this release. Ask its operator.",
-            )
-        })?;
+        ensure(may, || denied(reason!("release.publisher/no_site")))?;
         Ok(release)
     }
 

@@ -21,7 +21,7 @@ impl Action for FilePut {
         ids::bytes32("digest", &self.digest)?;
         ids::text("media_type", &self.media_type)?;
         ensure((1..=files::FILE_BYTES_MAX).contains(&self.bytes), || {
-            invalid("file.bytes", "bytes", "A file has 1 byte to 64 MiB.")
+            invalid("bytes", reason!("file.bytes"))
         })
     }
 

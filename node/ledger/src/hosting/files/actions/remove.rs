@@ -22,7 +22,7 @@ impl Action for FileRemove {
         let file = files::find(view.state, &self.site_id, &self.name)?;
         ensure(
             !addons::boots_from(view.state, &self.site_id, &file.digest),
-            || precond("file.used", "An add-on of this site boots from it."),
+            || precond(reason!("file.used")),
         )?;
         Ok(file)
     }

@@ -23,23 +23,15 @@ impl Action for ChatSet {
         check_url(&self.url)?;
         ensure(
             self.url.matches('/').count() == 2 && !self.url.contains('?'),
-            || {
-                let message = "Every node stores this, so name only the host of the chat.";
-                invalid("chat.url", "url", message)
-            },
+            || invalid("url", reason!("chat.url")),
         )?;
         check_patterns(&self.topics)?;
         ensure(!self.topics.is_empty(), || {
-            invalid(
-                "chat.topics",
-                "topics",
-                "Choose at least one kind of notice.",
-            )
+            invalid("topics", reason!("chat.topics"))
         })?;
         let chat = self.chat.clone().unwrap_or_default();
         ensure(chat.service() != ChatService::Unspecified, || {
-            let message = "The service is Matrix, Discord or Slack.";
-            invalid("chat.service", "chat.service", message)
+            invalid("chat.service", reason!("chat.service"))
         })?;
         ids::id("chat.secret_id", &chat.secret_id)
     }

@@ -32,11 +32,9 @@ impl Action for WebhookReport {
         let hook = webhooks::find(view.state, &self.site_id, &self.id)?;
         let is_own =
             hook.taken && hook.turn == self.turn && hook.sender == nodes::name(view.state, caller);
-        ensure(is_own, || {
-            precond("webhook.sender", "This node does not have that webhook.")
-        })?;
+        ensure(is_own, || precond(reason!("webhook.sender/unknown")))?;
         ensure(self.height <= tables::meta(view.state).height, || {
-            precond("webhook.height", "There is no such block yet.")
+            precond(reason!("webhook.height"))
         })?;
         Ok(hook)
     }

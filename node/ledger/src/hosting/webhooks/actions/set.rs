@@ -34,11 +34,7 @@ impl Action for WebhookSet {
             .iter()
             .all(|wrap| wrap.wrapped.len() == WRAPPED_BYTES && seen.insert(&wrap.node));
         ensure(are_good, || {
-            invalid(
-                "webhook.senders",
-                "senders",
-                "Each sender stands there once, with a sealed box of 80 bytes.",
-            )
+            invalid("senders", reason!("webhook.senders/list"))
         })
     }
 
@@ -49,21 +45,13 @@ impl Action for WebhookSet {
             self.senders
                 .iter()
                 .all(|wrap| webhooks::can_unwrap(state, &wrap.node, &wrap.key)),
-            || {
-                precond(
-                    "webhook.senders",
-                    "A sender is no node of the federation, or has another key now.",
-                )
-            },
+            || precond(reason!("webhook.senders/node")),
         )?;
         if let Ok(before) = webhooks::find(state, &self.site_id, &self.id) {
             return require_kind(&before, false).map(|()| Some(before));
         }
         ensure(!self.senders.is_empty(), || {
-            precond(
-                "webhook.senders",
-                "A new webhook needs a secret for its senders: `dctrl webhooks set` makes one.",
-            )
+            precond(reason!("webhook.senders/secret"))
         })?;
         require_room(view, &self.site_id).map(|()| None)
     }
@@ -88,8 +76,7 @@ impl Action for WebhookSet {
 /// Keeps a chat and a plain webhook from turning into each other.
 pub(super) fn require_kind(hook: &Webhook, is_chat: bool) -> Result<(), Refusal> {
     ensure(hook.chat.is_some() == is_chat, || {
-        let message = "A chat and a webhook cannot have the same short name. Choose another one.";
-        exists("webhook.kind", message)
+        exists(reason!("webhook.kind"))
     })
 }
 
@@ -97,8 +84,7 @@ pub(super) fn require_room(view: &View<'_>, site_id: &SiteId) -> Result<(), Refu
     webhooks::QUOTA.require(view, &responsibility::for_site(view.state, site_id))?;
     let has_room = webhooks::at(view.state, site_id).len() < AT_A_SITE_MAX;
     ensure(has_room, || {
-        let message = format!("A site can have {AT_A_SITE_MAX} webhooks at most.");
-        exhausted("webhook.count", message)
+        exhausted(reason!("webhook.count/site", max = AT_A_SITE_MAX))
     })
 }
 

@@ -17,11 +17,7 @@ impl Action for WebhookSwitch {
     fn check(&self) -> Result<(), Refusal> {
         webhooks::check_ids(&self.site_id, &self.id)?;
         ensure(self.step() != WebhookStep::Unspecified, || {
-            invalid(
-                "webhook.step",
-                "step",
-                "The step is Pause, Resume, Skip or Remove.",
-            )
+            invalid("step", reason!("webhook.step"))
         })
     }
 

@@ -22,10 +22,10 @@ impl Action for WebhookTake {
         let hook = webhooks::find(view.state, &self.site_id, &self.id)?;
         let sender = nodes::name(view.state, caller);
         ensure(webhooks::ring(view.state, &hook).contains(&sender), || {
-            denied("webhook.sender", "This node is none of its senders.")
+            denied(reason!("webhook.sender/not_a_sender"))
         })?;
         ensure(hook.turn == self.turn && !hook.paused, || {
-            aborted("webhook.turn", "It was taken, changed or paused since.")
+            aborted(reason!("webhook.turn"))
         })?;
         Ok(hook)
     }

@@ -79,18 +79,10 @@ fn newcomer(
             || listed
                 .as_ref()
                 .is_none_or(|one| is_first_key(view, caller, one)),
-        || {
-            exists(
-                "member.id",
-                "Somebody has this id already: choose another one.",
-            )
-        },
+        || exists(reason!("member.id/taken_choose")),
     )?;
     ensure(Principal::find(view.state, &accept.key).is_none(), || {
-        exists(
-            "member.key",
-            "This key is a member's already: accept with that id.",
-        )
+        exists(reason!("member.key/member"))
     })?;
     former_keys::require_own(
         view,
@@ -124,10 +116,7 @@ impl Action for InvitationAccept {
         let (state, id) = (view.state, &self.member_id);
         let bytes = invitation_proof_bytes(&tables::meta(state).cluster, &caller.key, id);
         ensure(signatures::holds(&self.key, &bytes, &self.proof), || {
-            unauth(
-                "key.proof",
-                "The key has not signed that it accepts this invitation.",
-            )
+            unauth(reason!("key.proof/invitation"))
         })?;
         let known = members::find(state, id).filter(|member| {
             all_keys(member).any(|key| *key == self.key) && limits(member, &self.key).is_none()
@@ -136,12 +125,7 @@ impl Action for InvitationAccept {
             known
                 .iter()
                 .all(|member| suspension::may_act(state, member)),
-            || {
-                denied(
-                    "member.status",
-                    "Your membership is not active: ask an operator.",
-                )
-            },
+            || denied(reason!("member.status/inactive")),
         )?;
         if known.is_some() && state.get(&accepted(caller, id)).is_some() {
             return Ok(None);
@@ -150,12 +134,7 @@ impl Action for InvitationAccept {
         let invitation = issue::open_invitation(state, &caller.key, view.time_ms)?;
         ensure(
             invitation.member_id.is_empty() || invitation.member_id == *id,
-            || {
-                denied(
-                    "invitation.other",
-                    "This invitation is meant for somebody else.",
-                )
-            },
+            || denied(reason!("invitation.other")),
         )?;
 
         invitations::authority::require_unbanned(view, &invitation, id)?;

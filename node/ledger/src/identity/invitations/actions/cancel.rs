@@ -27,11 +27,7 @@ impl Action for InvitationCancel {
         rights::require(view.state, caller, Self::ACTION, site)?;
         let is_own = !site.is_empty() || issued.made_by == caller.member_id()?;
         ensure(is_own || !responsibility::is_enforced(view), || {
-            let message = format!(
-                "Only {}, who made this invitation, can take it back.",
-                issued.made_by
-            );
-            denied("invitation.own", message)
+            denied(reason!("invitation.own", made_by = issued.made_by))
         })?;
         Ok(issued)
     }

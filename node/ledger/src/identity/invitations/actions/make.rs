@@ -20,8 +20,7 @@ impl Action for InvitationMake {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Invitation, Refusal> {
         let invitation = self.invitation.clone().unwrap_or_default();
         ensure(!invitation.operator, || {
-            let message = "More than half of the operators invite another one: propose it.";
-            denied("member.together", message)
+            denied(reason!("member.together/invite"))
         })?;
         match invitation.site_id.as_str() {
             "" => caller.require(&[Role::Operator])?,

@@ -25,7 +25,7 @@ impl Action for KeyAdd {
         let key = self
             .key
             .as_ref()
-            .ok_or_else(|| invalid("key", "key", "The key is missing."))?;
+            .ok_or_else(|| invalid("key", reason!("key")))?;
         key_kinds::check(key)?;
         ids::text("key.label", &key.label)?;
         let limits = key.limits.clone().unwrap_or_default();
@@ -33,12 +33,13 @@ impl Action for KeyAdd {
             ids::bytes32("key.limits.node_key", &limits.node_key)?;
         }
         ensure(limits.day_sats_max <= SATS_MAX, || {
-            let message = "That is more than there will ever be.";
-            invalid("key.sats", "key.limits.day_sats_max", message)
+            invalid("key.limits.day_sats_max", reason!("key.sats"))
         })?;
         ensure(limits.actions.len() <= ACTIONS_MAX, || {
-            let message = format!("At most {ACTIONS_MAX} actions can be named.");
-            invalid("key.actions", "key.limits.actions", message)
+            invalid(
+                "key.limits.actions",
+                reason!("key.actions", max = ACTIONS_MAX),
+            )
         })
     }
 
@@ -48,8 +49,7 @@ impl Action for KeyAdd {
         let mut member = caller.signing_member().clone();
         if let Some(limits) = &new.limits {
             ensure(!is_over(limits, view.time_ms), || {
-                let message = "That is over already.";
-                invalid("key.expired", "key.limits.expires_at_ms", message)
+                invalid("key.limits.expires_at_ms", reason!("key.expired/past"))
             })?;
             for name in &limits.actions {
                 registry::find(name, view.protocol_version)?;
@@ -61,8 +61,7 @@ impl Action for KeyAdd {
         let cluster = tables::meta(view.state).cluster;
         let bytes = key_proof_bytes(&cluster, &member.id);
         ensure(key_kinds::holds(&new, &bytes, &self.proof), || {
-            let message = "The new key has not signed that it is to be yours.";
-            unauth("key.proof", message)
+            unauth(reason!("key.proof/new_key"))
         })?;
         member.keys.push(MemberKey {
             since_ms: view.time_ms,

@@ -28,12 +28,7 @@ impl Action for MemberLeave {
         caller.require_full()?;
         ensure(
             !caller.has(Role::Operator) && !caller.has(Role::Copayer),
-            || {
-                denied(
-                    "member.together",
-                    "An operator or copayer leaves by a decision: propose it.",
-                )
-            },
+            || denied(reason!("member.together/leave")),
         )?;
         let id = caller.member_id()?;
         let is_free = |one: Membership| one.standing().has_ended() && one.open.is_empty();
@@ -41,23 +36,14 @@ impl Action for MemberLeave {
             club_records::membership(view.state, id)
                 .ok()
                 .is_none_or(is_free),
-            || {
-                precond(
-                    "member.club",
-                    "Your club membership has to end first, with each invoice paid.",
-                )
-            },
+            || precond(reason!("member.club")),
         )?;
         view.features()
             .try_for_each(|it| (it.blocks_member_leaving)(view.state, id))?;
         let tab = members::tab(view.state, id);
         ensure(
             tab.balance_sats == SignedSats::ZERO && tab.debt_sats == Sats::ZERO,
-            || {
-                let message = "Your tab is not at zero: pay what you owe, and have the rest paid \
-                           out or give it to somebody.";
-                precond("member.tab", message)
-            },
+            || precond(reason!("member.tab/not_zero")),
         )?;
         let mut rows = people::of(view.state, id);
         for row in &mut rows {

@@ -34,29 +34,20 @@ impl Action for KeyRevoke {
         let is_protected = !self.force
             && members::all_keys(&member).any(|key| *key == self.key)
             && server_keys::is_on_a_server(view.state, &self.key);
-        ensure(!is_protected, || {
-            let message = "This is the server's own key, without which nobody can manage the server or \
-                its backups. To replace it, open This server and choose Hand over.";
-            precond("key.server", message)
-        })?;
+        ensure(!is_protected, || precond(reason!("key.server")))?;
         if member.key == self.key {
             // The next one takes its place.
             let full = member
                 .keys
                 .iter()
                 .position(|one| one.limits.is_none() && one.kind() == KeyKind::Ed25519);
-            let full = full.ok_or_else(|| {
-                let message = "Your last Ed25519 key without limits stays: add another one first.";
-                precond("key.last", message)
-            })?;
+            let full = full.ok_or_else(|| precond(reason!("key.last")))?;
             member.key = member.keys.remove(full).key;
             return Ok(member);
         }
         let before = member.keys.len();
         member.keys.retain(|one| one.key != self.key);
-        ensure(member.keys.len() < before, || {
-            not_found("key.own", "You have no such key.")
-        })?;
+        ensure(member.keys.len() < before, || not_found(reason!("key.own")))?;
         Ok(member)
     }
 

@@ -29,33 +29,29 @@ pub(crate) fn check_member(at: &str, member: &Member) -> Result<(), Refusal> {
         let field = format!("{at}.roles[{position}]");
         ensure(MEMBER_ROLES.iter().any(|(name, _)| name == role), || {
             let known = MEMBER_ROLES.map(|(name, _)| name).join(", ");
-            let message = format!("Unknown role {}; known: {known}.", quoted(role));
-            invalid("member.role", field.clone(), message)
+            invalid(
+                field.clone(),
+                reason!("member.role/unknown", role = quoted(role), known),
+            )
         })?;
         ensure(!member.roles[..position].contains(role), || {
-            let message = format!("The role {} stands twice.", quoted(role));
-            invalid("member.role", field, message)
+            invalid(field, reason!("member.role/duplicate", role = quoted(role)))
         })?;
     }
     ensure(member.status() != MemberStatus::Unspecified, || {
-        let message = "The status is missing.";
-        invalid("member.status", format!("{at}.status"), message)
+        invalid(format!("{at}.status"), reason!("member.status/missing"))
     })
 }
 
 /// Refuses changes that need a majority of the operators.
 pub(super) fn require_alone(before: Option<&Member>, after: &Member) -> Result<(), Refusal> {
-    let together = |what: &str| {
-        let message = format!("{what} is decided by more than half of the operators: propose it.");
-        denied("member.together", message)
-    };
     let key = before.is_none_or(|before| before.key == after.key);
-    ensure(key, || together("With which key somebody signs"))?;
+    ensure(key, || denied(reason!("member.together/key")))?;
     for role in [Role::Operator, Role::Copayer] {
         let was = before.is_some_and(|before| has_role(before, role));
         let same = was == has_role(after, role)
             && (!was || before.is_some_and(|before| before.status == after.status));
-        ensure(same, || together("Who is an operator or copayer"))?;
+        ensure(same, || denied(reason!("member.together/role")))?;
     }
     Ok(())
 }
@@ -65,10 +61,10 @@ impl Action for MemberSet {
     type Plan = (Update, Option<SiteId>);
 
     fn check(&self) -> Result<(), Refusal> {
-        let member = self.member.as_ref().ok_or_else(|| {
-            let message = "The member is missing.";
-            invalid("member", "member", message)
-        })?;
+        let member = self
+            .member
+            .as_ref()
+            .ok_or_else(|| invalid("member", reason!("member/missing")))?;
         ids::id_or_none("home_site_id", &self.home_site_id)?;
         check_member("member", member)
     }
@@ -78,16 +74,14 @@ impl Action for MemberSet {
         let key_owner = Principal::find(view.state, &member.key);
         let own = Principal::Member(member.id.clone());
         ensure(key_owner.is_none_or(|key_owner| key_owner == own), || {
-            exists("member.key", "Somebody else holds this key.")
+            exists(reason!("member.key/taken"))
         })?;
         former_keys::require_own(view, &member.key, &own)?;
         let is_another = |other: &Member| other.id != member.id && is_operator(other);
         let has_operator = is_operator(&member)
             || caller.member.iter().any(is_another)
             || members::operators(view.state).iter().any(is_another);
-        ensure(has_operator, || {
-            precond("member.operator", "The last operator has to stay.")
-        })?;
+        ensure(has_operator, || precond(reason!("member.operator")))?;
         let before = members::find(view.state, &member.id);
         if self.keep_name {
             member.name = before
@@ -156,8 +150,7 @@ fn home(
     if !is_new {
         let stays = |member: &Member| people::home(state, &member.id) == named;
         return ensure(named.is_empty() || set.member.iter().any(stays), || {
-            let message = "Only a new member is given a home. Others accept an invitation.";
-            precond("member.home", message)
+            precond(reason!("member.home"))
         })
         .map(|()| None);
     }

@@ -25,7 +25,7 @@ impl Action for MemberSuspend {
         let before = members::require(view.state, &self.member_id)?;
         ensure(
             before.status() != MemberStatus::Left && before.id != caller.member_id()?,
-            || precond("member.suspend", "This is for others, who have not left."),
+            || precond(reason!("member.suspend")),
         )?;
         let mut member = before.clone();
         member.set_status(if self.lift {

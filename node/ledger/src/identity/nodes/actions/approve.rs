@@ -20,13 +20,11 @@ impl Action for NodeApprove {
         let proposal = nodes::find(view.state, &self.proposal)?;
         let expires_at_ms = proposal.change.as_ref().map_or(0, |one| one.expires_at_ms);
         ensure(expires_at_ms > view.time_ms, || {
-            precond("node.expired", "The proposal has expired.")
+            precond(reason!("node.expired/proposal"))
         })?;
         let seat = caller.node();
         let own = proposal.approvals.iter().any(|one| one.seat == seat);
-        ensure(!own, || {
-            exists("node.approval", "Your node has approved this already.")
-        })?;
+        ensure(!own, || exists(reason!("node.approval")))?;
         Ok(proposal)
     }
 

@@ -25,17 +25,12 @@ impl Action for NodeLeave {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<RosterNode, Refusal> {
         let mut staying = nodes::staying(view.state);
         let own = staying.iter().position(|one| one.seat == caller.node());
-        let own = own.ok_or_else(|| exists("node.leave", "Your node leaves already."))?;
+        let own = own.ok_or_else(|| exists(reason!("node.leave/already")))?;
         let own = staying.remove(own);
         let name = &nodes::row(&own).name;
-        ensure(*name == self.name, || {
-            let message = format!("This is the key of node {name}.");
-            precond("node.name", message)
-        })?;
+        ensure(*name == self.name, || precond(reason!("node.name", name)))?;
         let staying = nodes::voters(&staying);
-        ensure(!staying.is_empty(), || {
-            precond("node.last", "The last node has to stay.")
-        })?;
+        ensure(!staying.is_empty(), || precond(reason!("node.last")))?;
         if !self.force {
             if !own.is_standby {
                 nodes::require_heard(view.state, view.time_ms, &staying)?;

@@ -16,10 +16,10 @@ impl Action for NodePropose {
     type Plan = NodeChange;
 
     fn check(&self) -> Result<(), Refusal> {
-        let change = self.change.as_ref().ok_or_else(|| {
-            let message = "The change is missing.";
-            invalid("node.change", "change", message)
-        })?;
+        let change = self
+            .change
+            .as_ref()
+            .ok_or_else(|| invalid("change", reason!("node.change/missing")))?;
         nodes::check_change(change)
     }
 
@@ -28,20 +28,17 @@ impl Action for NodePropose {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<NodeChange, Refusal> {
         let change = self.change.clone().unwrap_or_default();
         ensure(change.expires_at_ms > view.time_ms, || {
-            precond("node.expired", "The proposal is void already.")
+            precond(reason!("node.expired/void"))
         })?;
         let ahead_ms = change.expires_at_ms - view.time_ms;
         ensure(ahead_ms <= nodes::AHEAD_MS_MAX, || {
-            precond(
-                "node.expiry",
-                "A proposal waits at most 30 days for approvals.",
-            )
+            precond(reason!("node.expiry"))
         })?;
         room(view, caller)?;
         let cluster = tables::meta(view.state).cluster;
         let digest = proposal_digest(&cluster, &change);
         ensure(nodes::find(view.state, &digest).is_err(), || {
-            exists("node.proposal", "The same proposal is open already.")
+            exists(reason!("node.proposal/exists"))
         })?;
         nodes::require_free(view, &change)?;
         let before = nodes::everybody(view.state);
@@ -75,7 +72,6 @@ fn room(view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
     let own = open.iter().filter(|one| one.proposed_by == who).count();
     let fits = own < nodes::PER_PROPOSER_MAX && open.len() < nodes::PROPOSALS_MAX;
     ensure(fits, || {
-        let message = format!("{own} proposals of yours are open, {} in all.", open.len());
-        exhausted("node.proposals", message)
+        exhausted(reason!("node.proposals", own, count = open.len()))
     })
 }

@@ -13,26 +13,17 @@ impl Action for NodeReady {
 
     fn check(&self) -> Result<(), Refusal> {
         ensure(self.hears.len() < NODES_MAX, || {
-            invalid(
-                "node.count",
-                "hears",
-                format!("A federation has at most {NODES_MAX} nodes."),
-            )
+            invalid("hears", reason!("node.count", max = NODES_MAX))
         })
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
         let roster = nodes::present(view.state);
         let own = roster.standbys.iter().find(|one| one.seat == caller.node());
-        let own = own.ok_or_else(|| precond("node.voter", "Your node has a vote already."))?;
+        let own = own.ok_or_else(|| precond(reason!("node.voter")))?;
         ensure(
             self.roster_number == roster.number && self.instance == own.instance,
-            || {
-                precond(
-                    "node.not_ready",
-                    "Your node has not caught up with the present roster.",
-                )
-            },
+            || precond(reason!("node.not_ready/own")),
         )
     }
 

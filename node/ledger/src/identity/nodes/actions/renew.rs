@@ -22,34 +22,31 @@ impl Action for NodeRenew {
 
     fn check(&self) -> Result<(), Refusal> {
         ensure(self.instance != 0, || {
-            let message = "0 is the first disk, which no node gets back.";
-            invalid("node.instance", "instance", message)
+            invalid("instance", reason!("node.instance/first"))
         })
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<RosterNode, Refusal> {
         let staying = nodes::staying(view.state);
         let own = staying.into_iter().find(|one| one.seat == caller.node());
-        let own = own.ok_or_else(|| precond("node.leave", "Your node leaves."))?;
+        let own = own.ok_or_else(|| precond(reason!("node.leave/leaving")))?;
         let waits = view.state.get(&keys::node_renewing(own.seat));
         ensure(waits.is_none() && own.instance != self.instance, || {
-            exists("node.instance", "Your node speaks from this disk already.")
+            exists(reason!("node.instance/own_disk"))
         })?;
         ensure(
             own.incarnation.checked_add(1) == Some(self.incarnation),
             || {
-                let message = format!(
-                    "The node is at incarnation {}; {} does not follow.",
-                    own.incarnation, self.incarnation
-                );
-                precond("node.incarnation", message)
+                precond(reason!(
+                    "node.incarnation",
+                    incarnation = own.incarnation,
+                    given_incarnation = self.incarnation
+                ))
             },
         )?;
         let last_ms = nodes::renewed_ms(view.state, own.seat);
         let rests = last_ms.is_none_or(|last_ms| view.time_ms - last_ms >= RENEW_PAUSE_MS);
-        ensure(rests, || {
-            exhausted("node.renew", "Your node changed its disk just now.")
-        })?;
+        ensure(rests, || exhausted(reason!("node.renew")))?;
         Ok(own)
     }
 

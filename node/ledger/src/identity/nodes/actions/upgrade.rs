@@ -22,18 +22,13 @@ impl Action for NodeUpgrade {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
         let present = view.protocol_version;
         ensure(self.rules > present, || {
-            precond(
-                "node.rules",
-                format!("The rules have number {present} already."),
-            )
+            precond(reason!("node.rules/present", present))
         })?;
         ensure(self.rules - present <= AHEAD_MAX, || {
-            let message = format!("At most {AHEAD_MAX} numbers can be taken at once.");
-            invalid("node.rules", "rules", message)
+            invalid("rules", reason!("node.rules/too_far", max = AHEAD_MAX))
         })?;
         ensure(caller.request_id == approval(self.rules), || {
-            let message = "The request id of an approval names the rules, as `dctrl` writes it.";
-            invalid("node.rules", "request_id", message)
+            invalid("request_id", reason!("node.rules/request_id"))
         })
     }
 

@@ -19,10 +19,7 @@ impl Action for NodeWithdraw {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<NodeProposal, Refusal> {
         let proposal = nodes::find(view.state, &self.proposal)?;
         let involved = is_own(&proposal, caller) || approved(&proposal, caller).is_some();
-        ensure(involved, || {
-            let message = "You neither proposed nor approved this.";
-            denied("node.withdraw", message)
-        })?;
+        ensure(involved, || denied(reason!("node.withdraw")))?;
         Ok(proposal)
     }
 

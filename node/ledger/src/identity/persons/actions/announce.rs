@@ -17,11 +17,7 @@ impl Action for KeeperAnnounce {
 
     fn check(&self) -> Result<(), Refusal> {
         ensure(self.mail_sites.len() <= SITES_MAX, || {
-            invalid(
-                "keeper.sites",
-                "mail_sites",
-                format!("At most {SITES_MAX} are named."),
-            )
+            invalid("mail_sites", reason!("keeper.sites", max = SITES_MAX))
         })?;
         self.mail_sites
             .iter()
@@ -34,7 +30,7 @@ impl Action for KeeperAnnounce {
         let node = nodes::name(view.state, caller);
         let before = custodians::custodian(view.state, &node).unwrap_or_default();
         ensure(before.key == self.before, || {
-            aborted("keeper.before", "The node has announced another key since.")
+            aborted(reason!("keeper.before"))
         })?;
         Ok(DataKeeper {
             node,

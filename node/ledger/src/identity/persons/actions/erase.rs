@@ -84,20 +84,12 @@ impl Action for PersonErase {
         let membership = club_records::membership(view.state, &self.member_id).unwrap_or_default();
         ensure(
             !membership.standing().runs() && membership.open.is_empty(),
-            || {
-                precond(
-                    "person.member",
-                    "The membership has to end first, with each invoice paid or waived.",
-                )
-            },
+            || precond(reason!("person.member")),
         )?;
         let member = members::require(view.state, &self.member_id)?;
         ensure(
             !is_whole(view.state, caller, &member.id) || !needs_keys(view.state, &member),
-            || {
-                let message = "A password would go with it: first the tab is emptied and offices end, or further keys are revoked.";
-                precond("person.password", message)
-            },
+            || precond(reason!("person.password")),
         )?;
         erasure(view.state, caller, &member.id).require_allowed(view, &member.id)?;
         Ok(member)

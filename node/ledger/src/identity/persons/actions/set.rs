@@ -31,11 +31,7 @@ pub(crate) fn require_sealed(
         && details.mail_digest.len() <= DIGEST_BYTES
         && nodes.len() == details.wraps.len();
     ensure(fits && !nodes.is_empty(), || {
-        invalid(
-            "person.sealed",
-            "details",
-            format!("Up to {SEALED_BYTES_MAX} bytes are sealed, once for each keeper."),
-        )
+        invalid("details", reason!("person.sealed", max = SEALED_BYTES_MAX))
     })?;
     Ok(SealedDetails {
         wraps: custodians::require_fitted(&details.wraps, named)?,
@@ -95,12 +91,7 @@ fn require_not_moved(view: &View<'_>, caller: &Caller, id: &MemberId) -> Result<
                 && !operator_id.is_empty()
                 && operator_id != responsibility::for_site(view.state, &one.site_id)
         });
-    ensure(!has_moved, || {
-        denied(
-            "person.moved",
-            "They belong to another club now. Ask them to change their details.",
-        )
-    })
+    ensure(!has_moved, || denied(reason!("person.moved")))
 }
 
 impl Action for PersonSet {
@@ -109,7 +100,7 @@ impl Action for PersonSet {
 
     fn check(&self) -> Result<(), Refusal> {
         ensure(self.changed.len() <= CHANGED_MAX, || {
-            invalid("person.details", "changed", "Name up to 40 fields.")
+            invalid("changed", reason!("person.details"))
         })?;
         for name in &self.changed {
             ids::id("changed", &name.replace('_', "-"))?;

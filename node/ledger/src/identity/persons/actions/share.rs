@@ -17,11 +17,7 @@ impl Action for PersonShare {
 
     fn check(&self) -> Result<(), Refusal> {
         ensure(self.shares.len() <= SHARES_MAX, || {
-            invalid(
-                "person.shares",
-                "shares",
-                format!("At most {SHARES_MAX} at once."),
-            )
+            invalid("shares", reason!("person.shares", max = SHARES_MAX))
         })
     }
 

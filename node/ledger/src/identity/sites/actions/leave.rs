@@ -20,12 +20,10 @@ impl Action for SiteLeave {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<SiteMember, Refusal> {
         caller.require_full()?;
         let mut row = people::find(view.state, &self.site_id, caller.member_id()?);
-        ensure(!row.roles.is_empty(), || {
-            not_found("site.own", "You have no role at such a site.")
-        })?;
+        ensure(!row.roles.is_empty(), || not_found(reason!("site.own")))?;
         ensure(
             !row.home || members::tab(view.state, &row.member_id).balance_sats >= SignedSats::ZERO,
-            || precond("member.tab", "Pay what you owe before you leave your home."),
+            || precond(reason!("member.tab/debt")),
         )?;
         row.roles.clear();
         people::require_fit(view.state, &row)?;

@@ -1,6 +1,7 @@
 //! `site.remove`: removes an empty site.
 
 use dctrl_proto::action::Payload;
+use dctrl_proto::refusal::{Reason, Reasons};
 use dctrl_proto::v1::{Refusal, Site, SiteId, SiteRemove};
 
 use crate::core::caller::Caller;
@@ -29,18 +30,16 @@ impl Action for SiteRemove {
         let others = people::at(state, &site.id)
             .into_iter()
             .filter(|row| row.member_id != own);
-        let left: Vec<String> = machines
-            .map(|id| format!("machine {id}"))
+        let mut left: Vec<Reason> = machines
+            .map(|id| reason!("part/site_machine", id))
             .chain(blocking_records(view, &site.id))
-            .chain(below.map(|one| format!("site {}", one.id)))
-            .chain(others.map(|row| format!("member {}", row.member_id)))
+            .chain(below.map(|one| reason!("part/site_below", id = one.id)))
+            .chain(others.map(|row| reason!("part/site_member", id = row.member_id)))
             .collect();
         ensure(left.is_empty(), || {
-            let named = left[..left.len().min(NAMED_MAX)].join(", ");
-            precond(
-                "site.empty",
-                format!("It still has {named} ({} in all).", left.len()),
-            )
+            let count = left.len();
+            left.truncate(NAMED_MAX);
+            precond(reason!("site.empty", named = Reasons(left), count))
         })?;
         Ok(site)
     }
@@ -63,7 +62,7 @@ impl Action for SiteRemove {
 }
 
 /// What other features still keep at a site, which the next site of this name would inherit.
-fn blocking_records(view: &View<'_>, site_id: &SiteId) -> Vec<String> {
+fn blocking_records(view: &View<'_>, site_id: &SiteId) -> Vec<Reason> {
     let mut all: Vec<_> = view
         .features()
         .flat_map(|it| it.blocks_site_removal)

@@ -31,7 +31,7 @@ impl Action for SiteSet {
         if sites::find(state, &site.id).is_some() {
             let before = rights::site(state, caller, Self::ACTION, &site.id)?;
             ensure(before.parent == site.parent, || {
-                precond("site.parent", "A site stays a part of what it was made in.")
+                precond(reason!("site.parent"))
             })?;
             return Ok(None);
         }
@@ -46,10 +46,7 @@ impl Action for SiteSet {
         rights::site(state, caller, Self::ACTION, &site.parent)?;
         sites::QUOTA.require(view, &responsibility::for_site(state, &site.parent))?;
         ensure(lineage(state, &site.parent).count() < DEPTH_MAX, || {
-            exhausted(
-                "site.depth",
-                format!("At most {DEPTH_MAX} sites are below each other."),
-            )
+            exhausted(reason!("site.depth", max = DEPTH_MAX))
         })?;
         Ok(None)
     }
@@ -92,9 +89,5 @@ fn require_unclaimed(view: &View<'_>, caller: &Caller, site: &Site) -> Result<()
     let mut shares = view.genesis.payouts.iter().flat_map(|rules| &rules.shares);
     let is_free = !shares.any(|one| one.site == site.id)
         && !sites::machines_at(state, &site.id).iter().any(claims);
-    ensure(is_free, || {
-        let message = "Machines or shares name this site already. More than half of the \
-                       operators decide whose it is: propose it.";
-        denied("site.together", message)
-    })
+    ensure(is_free, || denied(reason!("site.together/named")))
 }

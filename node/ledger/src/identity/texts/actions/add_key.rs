@@ -23,13 +23,7 @@ impl Action for TextKeyAdd {
             TextKeyKind::Profile => !owner.member_id.is_empty(),
             TextKeyKind::Groups => owner.member_id.is_empty(),
         };
-        ensure(fits, || {
-            invalid(
-                "text_key.owner",
-                "owner",
-                "The owner does not fit the kind of key.",
-            )
-        })?;
+        ensure(fits, || invalid("owner", reason!("text_key.owner")))?;
         ids::bytes32("check", &self.check)
     }
 
@@ -44,30 +38,17 @@ impl Action for TextKeyAdd {
         let is_for_groups = owner.kind() == TextKeyKind::Groups;
         ensure(
             custodians::is_among(&named, &node) && (!is_for_groups || is_of_club()),
-            || {
-                denied(
-                    "text_key.custodian",
-                    "This node is not a data custodian there.",
-                )
-            },
+            || denied(reason!("text_key.custodian")),
         )?;
         let id = TextKey::id_of(&owner, &self.check);
         let is_taken = texts::text_key(state, &id).is_some()
             || (is_for_groups && texts::groups_key(state, &owner).is_some());
-        ensure(!is_taken, || {
-            exists("text_key.exists", "There is such a key already.")
-        })?;
+        ensure(!is_taken, || exists(reason!("text_key.exists")))?;
         texts::allowance::require_key_allowance(state, &node, &owner)?;
         let is_for = |name: &str| self.wraps.iter().filter(|wrap| wrap.node == name).count();
         ensure(
             is_for(&node) == 1 && named.iter().all(|one| is_for(&one.node) <= 1),
-            || {
-                invalid(
-                    "text_key.wraps",
-                    "wraps",
-                    "The key is wrapped for the signer, and for no node twice.",
-                )
-            },
+            || invalid("wraps", reason!("text_key.wraps")),
         )?;
         Ok(TextKey {
             id,

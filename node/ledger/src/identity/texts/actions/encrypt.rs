@@ -60,7 +60,7 @@ impl Action for TextEncrypt {
 
     fn check(&self) -> Result<(), Refusal> {
         ensure(self.rows.len() <= ROWS_MAX, || {
-            invalid("text.rows", "rows", format!("At most {ROWS_MAX} at once."))
+            invalid("rows", reason!("text.rows", max = ROWS_MAX))
         })
     }
 

@@ -17,11 +17,7 @@ impl Action for TextKeyShare {
 
     fn check(&self) -> Result<(), Refusal> {
         ensure(self.shares.len() <= SHARES_MAX, || {
-            invalid(
-                "text_key.shares",
-                "shares",
-                format!("At most {SHARES_MAX} at once."),
-            )
+            invalid("shares", reason!("text_key.shares", max = SHARES_MAX))
         })
     }
 

@@ -20,10 +20,7 @@ impl Action for MailBounce {
         let one = email::find(view.state, self.mail_id)?;
         persons::require_care(view.state, caller, &one.member_id)?;
         ensure(one.state() == MailState::Sent, || {
-            precond(
-                "mail.state",
-                "It has not gone out, or has come back already.",
-            )
+            precond(reason!("mail.state/not_sent"))
         })?;
         Ok(one)
     }

@@ -27,9 +27,7 @@ impl Action for MailChoose {
                 || custodians::is_among(&custodians::of_member(view.state, &self.member_id), &node);
             let keeps = custodians::was_given(view, &node, custodians::wraps(&person), Vec::new)
                 && is_named();
-            ensure(keeps, || {
-                not_found("person", "This node has no address of that member.")
-            })?;
+            ensure(keeps, || not_found(reason!("person")))?;
         } else {
             persons::require_care(view.state, caller, &self.member_id)?;
         }

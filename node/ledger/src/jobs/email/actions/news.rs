@@ -48,19 +48,14 @@ impl Action for MailNews {
                 view.time_ms,
                 Sats(1),
             ),
-            || {
-                exhausted(
-                    "mail.news",
-                    format!("A club sends news {} times a day at most.", SENT.sats_max),
-                )
-            },
+            || exhausted(reason!("mail.news", max = SENT.sats_max)),
         )?;
         let mut readers = club_records::memberships(view.state, &self.site_id);
         readers.retain(|one| {
             one.standing().runs() && (self.group.is_empty() || one.groups().contains(&self.group))
         });
         ensure(!readers.is_empty(), || {
-            not_found("club.group", "Nobody is in this club or group.")
+            not_found(reason!("club.group/empty"))
         })?;
         Ok(readers)
     }

@@ -18,7 +18,7 @@ impl Action for MailReport {
 
     fn check(&self) -> Result<(), Refusal> {
         ensure(self.state() != MailState::Unspecified, || {
-            invalid("mail.state", "state", "The state is missing.")
+            invalid("state", reason!("mail.state/missing"))
         })
     }
 
@@ -36,7 +36,7 @@ impl Action for MailReport {
                 Vec::new,
             );
         ensure(has_sent || (one.taken && one.sender == node), || {
-            precond("mail.sender", "This node does not have that mail.")
+            precond(reason!("mail.sender"))
         })?;
         Ok(one)
     }

@@ -49,9 +49,7 @@ impl Action for MailResend {
         let all = Vec::from_iter(
             found.filter(|one| one.site_id == self.site_id && can_be_resent(state, one)),
         );
-        ensure(!all.is_empty(), || {
-            precond("mail.resend", "There is no email that could be sent again.")
-        })?;
+        ensure(!all.is_empty(), || precond(reason!("mail.resend")))?;
         Ok(all)
     }
 

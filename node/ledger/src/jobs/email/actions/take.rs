@@ -17,11 +17,7 @@ impl Action for MailTake {
 
     fn check(&self) -> Result<(), Refusal> {
         ensure(self.mail_ids.len() <= TAKEN_MAX, || {
-            invalid(
-                "mail.count",
-                "mail_ids",
-                format!("At most {TAKEN_MAX} at once."),
-            )
+            invalid("mail_ids", reason!("mail.count", max = TAKEN_MAX))
         })
     }
 

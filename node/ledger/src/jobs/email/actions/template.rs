@@ -19,11 +19,7 @@ impl Action for MailTemplateSet {
         ids::id("site_id", &self.site_id)?;
         let template = self.template.clone().unwrap_or_default();
         ensure(template.kind().is_of_dues(), || {
-            invalid(
-                "mail.kind",
-                "template.kind",
-                "Only mails about dues have templates.",
-            )
+            invalid("template.kind", reason!("mail.kind"))
         })?;
         if template.subject.is_empty() && template.text.is_empty() {
             return Ok(());

@@ -18,11 +18,10 @@ impl Action for PriceObserve {
     fn check(&self) -> Result<(), Refusal> {
         ids::currency("currency", &self.currency)?;
         ensure(self.minor_per_bitcoin > 0, || {
-            let message = "A bitcoin costs more than nothing.";
-            invalid("price.positive", "minor_per_bitcoin", message)
+            invalid("minor_per_bitcoin", reason!("price.positive"))
         })?;
         ensure(self.sources > 0, || {
-            invalid("price.sources", "sources", "No source stands behind it.")
+            invalid("sources", reason!("price.sources"))
         })
     }
 
@@ -35,7 +34,7 @@ impl Action for PriceObserve {
         }
         let reported = tables::rows(view.state, keys::PRICE_VOTES).filter(own);
         ensure(reported.count() < CURRENCIES_PER_NODE_MAX, || {
-            exhausted("price.currencies", "Too many currencies.")
+            exhausted(reason!("price.currencies"))
         })
     }
 

@@ -18,27 +18,20 @@ impl Action for PaymentObserve {
         let txid = self.outpoint.as_ref().map_or(&[][..], |o| &o.txid);
         ids::bytes32("outpoint.txid", txid)?;
         ensure((Sats(1)..=SATS_MAX).contains(&self.amount_sats), || {
-            let message = "An amount is 1 to 21 million bitcoin in satoshi.";
-            invalid("payment.amount", "amount_sats", message)
+            invalid("amount_sats", reason!("payment.amount"))
         })?;
         ensure(
             self.doubts.is_none() || self.view() == PaymentView::InMempool,
-            || {
-                let message = "Only an unconfirmed payment is in doubt.";
-                invalid("payment.doubts", "doubts", message)
-            },
+            || invalid("doubts", reason!("payment.doubts")),
         )?;
         match self.view() {
             PaymentView::InBlock => ids::bytes32("block_hash", &self.block_hash),
             PaymentView::InMempool | PaymentView::Absent => {
                 ensure(self.block_hash.is_empty() && self.block_height == 0, || {
-                    let message = "Only a payment in a block has one.";
-                    invalid("payment.block", "block_hash", message)
+                    invalid("block_hash", reason!("payment.block"))
                 })
             }
-            PaymentView::Unspecified => {
-                Err(invalid("payment.view", "view", "The view is missing."))
-            }
+            PaymentView::Unspecified => Err(invalid("view", reason!("payment.view"))),
         }
     }
 
@@ -47,23 +40,21 @@ impl Action for PaymentObserve {
         let issued = vend_records::at_address(view.state, index).is_some()
             || tabs::top_up(view.state, index).is_some();
         ensure(issued && wallet::has_index(view, index), || {
-            let message = format!("Address {index} has not been issued.");
-            not_found("payment.address", message)
+            not_found(reason!("payment.address", index))
         })?;
         let outpoint = self.outpoint.clone().unwrap_or_default();
         if payments::find(view.state, &outpoint).is_some() {
             return Ok(());
         }
         ensure(self.view() != PaymentView::Absent, || {
-            not_found("payment.outpoint", "Nobody has seen this payment.")
+            not_found(reason!("payment.outpoint"))
         })?;
         let alone = keys::reported_by(caller.node());
         let reported = view
             .state
             .scan(&alone, None, payments::REPORTED_PER_NODE_MAX);
         ensure(reported.len() < payments::REPORTED_PER_NODE_MAX, || {
-            let message = "Too many payments that no other node has seen.";
-            exhausted("payment.reported", message)
+            exhausted(reason!("payment.reported"))
         })
     }
 

@@ -17,7 +17,7 @@ const ROWS_MAX: usize = 1_000;
 /// Copayers have a quota each, like operators.
 static QUOTA: Quota = Quota {
     things: "addresses on the allow-list",
-    rule: "payout.allow_list",
+    reason: |max| reason!("payout.allow_list/quota", max),
     max: ROWS_MAX as u64,
     binds_sole_operator: true,
 };
@@ -42,19 +42,11 @@ impl Action for PayoutAllow {
             let is_own = row.is_none_or(|row| row.added_by == caller.principal.encode());
             ensure(
                 is_own || caller.has(Role::Copayer) || !responsibility::is_enforced(view),
-                || {
-                    let message =
-                        "Only a copayer, or whoever added an address, can take it off the list.";
-                    denied("payout.allow_own", message)
-                },
+                || denied(reason!("payout.allow_own")),
             )?;
-            return ensure(known, || {
-                not_found("payout.allow_list", "The address is not on the list.")
-            });
+            return ensure(known, || not_found(reason!("payout.allow_list/absent")));
         }
-        ensure(!known, || {
-            exists("payout.allow_list", "The address is on the list.")
-        })?;
+        ensure(!known, || exists(reason!("payout.allow_list/present")))?;
         QUOTA.require(view, caller.member_id()?)
     }
 

@@ -38,11 +38,10 @@ impl Action for PayoutApprove {
         payouts::require_approver(view, caller)?;
         ensure(payout.state() == PayoutState::Proposed, || {
             let state = payout.state().as_str_name();
-            precond("payout.state", format!("The payout is in state {state}."))
+            precond(reason!("payout.state/approve", state))
         })?;
         ensure(payouts::current(&payout).txid == self.txid, || {
-            let message = "The payout's transaction is another one.";
-            aborted("payout.txid", message)
+            aborted(reason!("payout.txid/other"))
         })?;
         payout
             .approvals
@@ -52,9 +51,7 @@ impl Action for PayoutApprove {
             .approvals
             .iter()
             .any(|one| Some(&one.member_id) == own);
-        ensure(!before, || {
-            exists("payout.approved", "You have approved it already.")
-        })?;
+        ensure(!before, || exists(reason!("payout.approved/already")))?;
         payouts::finality::require_still(view, &payout)?;
         Ok(payout)
     }

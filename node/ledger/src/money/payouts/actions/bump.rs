@@ -29,10 +29,7 @@ impl Action for PayoutBump {
         let kind = payouts::current(&payout).kind();
         ensure(waits && kind != PayoutKind::Cancel, || {
             let state = payout.state().as_str_name();
-            precond(
-                "payout.state",
-                format!("There is no fee to raise in state {state}."),
-            )
+            precond(reason!("payout.state/bump", state))
         })?;
         let version = payouts::again(view, &payout, self.fee_rate)?;
         let more = version.fee_sats.saturating_sub(payout.reserved_fee_sats);

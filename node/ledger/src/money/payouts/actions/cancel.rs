@@ -29,20 +29,21 @@ impl Action for PayoutCancel {
             | PayoutState::Broadcast => {
                 let kind = payouts::current(&payout).kind();
                 ensure(kind != PayoutKind::Cancel, || {
-                    precond("payout.state", "It is being cancelled already.")
+                    precond(reason!("payout.state/cancelling"))
                 })?;
-                let paid = "It pays nobody but the wallet: nothing is to be taken back.";
-                ensure(kind != PayoutKind::Child, || precond("payout.child", paid))?;
+                ensure(kind != PayoutKind::Child, || {
+                    precond(reason!("payout.child/no_recipient"))
+                })?;
                 ensure(kind != PayoutKind::Consolidation, || {
-                    precond("payout.consolidation", paid)
+                    precond(reason!("payout.consolidation"))
                 })?;
                 let version = payouts::cancellation(view, &payout)?;
                 Ok((payout, Some(version)))
             }
-            state => {
-                let message = format!("Nothing can be cancelled in state {}.", state.as_str_name());
-                Err(precond("payout.state", message))
-            }
+            state => Err(precond(reason!(
+                "payout.state/cancel",
+                state = state.as_str_name()
+            ))),
         }
     }
 

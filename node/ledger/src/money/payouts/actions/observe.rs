@@ -16,7 +16,7 @@ impl Action for PayoutObserve {
         ids::id("payout_id", &self.payout_id)?;
         match self.view() {
             PaymentView::Absent => ensure(self.txid.is_empty(), || {
-                invalid("payout.txid", "txid", "What is absent has no id.")
+                invalid("txid", reason!("payout.txid/absent"))
             })?,
             _ => ids::bytes32("txid", &self.txid)?,
         }
@@ -24,11 +24,10 @@ impl Action for PayoutObserve {
             PaymentView::InBlock => ids::bytes32("block_hash", &self.block_hash),
             PaymentView::InMempool | PaymentView::Absent => {
                 ensure(self.block_hash.is_empty() && self.block_height == 0, || {
-                    let message = "Only a transaction in a block has one.";
-                    invalid("payout.block", "block_hash", message)
+                    invalid("block_hash", reason!("payout.block"))
                 })
             }
-            PaymentView::Unspecified => Err(invalid("payout.view", "view", "The view is missing.")),
+            PaymentView::Unspecified => Err(invalid("view", reason!("payout.view"))),
         }
     }
 

@@ -16,8 +16,7 @@ impl Action for FeeObserve {
 
     fn check(&self) -> Result<(), Refusal> {
         ensure((1..=RATE_MAX).contains(&self.fee_rate), || {
-            let message = format!("A rate is 1 to {RATE_MAX} sats for 1000 virtual bytes.");
-            invalid("fee.rate", "fee_rate", message)
+            invalid("fee_rate", reason!("fee.rate", max = RATE_MAX))
         })
     }
 

@@ -22,17 +22,14 @@ impl Action for PayoutReject {
         payouts::require_approver(view, caller)?;
         ensure(payout.state() == PayoutState::Proposed, || {
             let state = payout.state().as_str_name();
-            let message = format!("In state {state} a payout can only be cancelled.");
-            precond("payout.state", message)
+            precond(reason!("payout.state/reject", state))
         })?;
         let own = caller.member.as_ref().map(|member| &member.id);
         let before = payout
             .rejections
             .iter()
             .any(|one| Some(&one.member_id) == own);
-        ensure(!before, || {
-            exists("payout.rejected", "You have rejected it already.")
-        })?;
+        ensure(!before, || exists(reason!("payout.rejected")))?;
         Ok(payout)
     }
 

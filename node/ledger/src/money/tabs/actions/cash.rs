@@ -56,30 +56,25 @@ impl Action for TabCash {
         ids::id("member_id", &self.member_id)?;
         ids::text("reason", &self.reason)?;
         ensure(!self.reason.is_empty(), || {
-            invalid("tab.reason", "reason", "A cash entry needs a reason.")
+            invalid("reason", reason!("tab.reason"))
         })?;
         tabs::amount(self.sats)
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Plan, Refusal> {
         let by = caller.member_id()?.to_owned();
-        ensure(by != self.member_id, || {
-            denied("tab.own", "Nobody records cash for themselves.")
-        })?;
+        ensure(by != self.member_id, || denied(reason!("tab.own/cash")))?;
         members::require(view.state, &self.member_id)?;
         foreign_members::require_ours(view.state, &self.member_id)?;
         let most = money::cash_sats_max(view.policy());
         ensure(self.sats <= most, || {
-            exhausted("tab.cash_max", format!("One entry is at most {most} sats."))
+            exhausted(reason!("tab.cash_max", most))
         })?;
         let cap = cap(view.policy());
         let key = day(view.state, caller, &by);
         ensure(
             cap.allows(view.state, &key, view.time_ms, self.sats),
-            || {
-                let message = format!("You may record {} sats a day.", cap.sats_max);
-                exhausted("tab.cash_day", message)
-            },
+            || exhausted(reason!("tab.cash_day", sats_max = cap.sats_max)),
         )?;
         let operator_id = cash_boxes::debtor(view.state, &by, &self.member_id);
         let cash_box = cash_boxes::account(view.state, &by, &operator_id);
@@ -87,9 +82,7 @@ impl Action for TabCash {
             payable::require(view, &self.member_id, [&by, &operator_id], self.sats)?;
             tabs::owns(view.state, &PrepaidBalance::tab(&self.member_id), self.sats)?;
             let has = books::balance_sats(view.state, &cash_box).positive_part();
-            ensure(self.sats <= has, || {
-                precond("tab.till", format!("Your till has {has} sats."))
-            })?;
+            ensure(self.sats <= has, || precond(reason!("tab.till", has)))?;
             settle::require_backed(view, &self.member_id, self.sats, First::Own(&operator_id))?;
         } else {
             tabs::has_room(view.state, &self.member_id, self.sats)?;

@@ -42,13 +42,12 @@ impl Limits {
     ) -> Result<Self, Refusal> {
         let (id, most) = (&set.member_id, money::credit_sats_max(view.policy()));
         ensure(set.credit_limit_sats <= most, || {
-            let message = format!("A credit limit is at most {most} sats.");
-            exhausted("tab.credit_max", message)
+            exhausted(reason!("tab.credit_max", most))
         })?;
         let used =
             (-prepaid_balance::balance_sats(view.state, &PrepaidBalance::tab(id))).positive_part();
         ensure(used <= set.credit_limit_sats, || {
-            precond("tab.overdrawn", format!("{used} sats are used already."))
+            precond(reason!("tab.overdrawn", used))
         })?;
         let more = set
             .credit_limit_sats
@@ -81,7 +80,7 @@ impl Action for TabLimit {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Plan, Refusal> {
         let (state, id) = (view.state, &self.member_id);
         ensure(caller.member_id()? != id, || {
-            denied("tab.own", "Nobody sets limits for themselves.")
+            denied(reason!("tab.own/limit"))
         })?;
         let member = members::require(state, id)?;
         rights::require_at_home(state, caller, Self::ACTION, id)?;

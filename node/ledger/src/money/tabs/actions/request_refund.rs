@@ -29,11 +29,10 @@ impl Action for RefundRequest {
         }
         tabs::amount(self.sats)?;
         ensure(self.sats >= REFUND_SATS_MIN, || {
-            let message = format!("Less than {REFUND_SATS_MIN} sats cannot be sent.");
-            invalid("refund.dust", "sats", message)
+            invalid("sats", reason!("refund.dust", min = REFUND_SATS_MIN))
         })?;
         ensure(self.address.len() <= ADDRESS_BYTES_MAX, || {
-            invalid("refund.address", "address", "This is not an address.")
+            invalid("address", reason!("refund.address"))
         })
     }
 
@@ -42,8 +41,7 @@ impl Action for RefundRequest {
         address::script(&self.address, network, "refund.address", "address")?;
         let most = payouts::most(&payouts::rules(view.genesis));
         ensure(self.sats <= most || most == Sats::ZERO, || {
-            let message = format!("At most {most} sats are paid out at once: ask for parts.");
-            precond("refund.tier", message)
+            precond(reason!("refund.tier", most))
         })?;
         let prepaid_balance = if self.vend_id.is_empty() {
             members::limits::require(view, caller, self.sats)?;
@@ -59,9 +57,7 @@ impl Action for RefundRequest {
         tabs::owns(view.state, &prepaid_balance, self.sats)?;
         let id = format!("r{}", hex::encode(&caller.action_id[..8]));
         let free = view.state.get(&keys::refund(&id)).is_none();
-        ensure(free, || {
-            precond("refund.id", "Ask again with another request id.")
-        })?;
+        ensure(free, || precond(reason!("refund.id")))?;
         Ok((prepaid_balance, id))
     }
 

@@ -33,15 +33,12 @@ impl Action for TabTransfer {
             ensure(balance < REFUND_SATS_MIN.signed(), || refusal)
         })?;
         ensure(from != self.to_member_id, || {
-            let message = "It is on your own tab already.";
-            invalid("tab.self", "to_member_id", message)
+            invalid("to_member_id", reason!("tab.self"))
         })?;
-        let to = members::find(view.state, &self.to_member_id).ok_or_else(|| {
-            let message = format!("There is no member {}.", self.to_member_id);
-            not_found("member", message)
-        })?;
+        let to = members::find(view.state, &self.to_member_id)
+            .ok_or_else(|| not_found(reason!("member/unknown", id = self.to_member_id)))?;
         ensure(suspension::may_act(view.state, &to), || {
-            denied("member.status", "The other membership is not active.")
+            denied(reason!("member.status/merged"))
         })?;
         foreign_members::require_ours(view.state, &self.to_member_id)?;
         members::limits::require(view, caller, self.sats)?;

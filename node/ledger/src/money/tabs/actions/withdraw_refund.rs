@@ -17,18 +17,13 @@ impl Action for RefundWithdraw {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Refund, Refusal> {
-        let refund: Refund =
-            tables::read(view.state, &keys::refund(&self.refund_id)).ok_or_else(|| {
-                not_found("refund", format!("There is no refund {}.", self.refund_id))
-            })?;
+        let refund: Refund = tables::read(view.state, &keys::refund(&self.refund_id))
+            .ok_or_else(|| not_found(reason!("refund", refund_id = self.refund_id)))?;
         ensure(refund.asked_by == caller.principal.encode(), || {
-            denied("refund.own", "Only who asked for a refund takes it back.")
+            denied(reason!("refund.own"))
         })?;
         ensure(refund.state() == RefundState::RefundOpen, || {
-            exists(
-                "refund.state",
-                "The refund has ended, or a payout has taken it up.",
-            )
+            exists(reason!("refund.state"))
         })?;
         Ok(refund)
     }

@@ -19,19 +19,13 @@ impl Action for SlotRestock {
         ids::slot("slot", &self.slot)?;
         ids::text("reason", &self.reason)?;
         ensure(self.added > 0 || self.shrinkage > 0, || {
-            invalid(
-                "slot.restock",
-                "added",
-                "Nothing was added or found missing.",
-            )
+            invalid("added", reason!("slot.restock"))
         })?;
         ensure(self.added.max(self.shrinkage) <= CAPACITY_MAX, || {
-            let message = format!("A slot holds at most {CAPACITY_MAX} units.");
-            invalid("slot.capacity", "added", message)
+            invalid("added", reason!("slot.capacity/max", max = CAPACITY_MAX))
         })?;
         ensure(self.shrinkage == 0 || !self.reason.is_empty(), || {
-            let message = "Units found missing need a reason.";
-            invalid("slot.shrinkage", "reason", message)
+            invalid("reason", reason!("slot.shrinkage/missing"))
         })
     }
 
@@ -42,14 +36,16 @@ impl Action for SlotRestock {
         let before = stock + u64::from(self.added);
         let missing = u64::from(self.shrinkage);
         ensure(missing <= before, || {
-            let message = format!("Only {before} units can be missing; {held} more are held.");
-            precond("slot.stock", message)
+            precond(reason!("slot.stock/missing", before, held))
         })?;
         let after = before - missing;
         let capacity = slot.capacity;
         ensure(after + held <= u64::from(capacity), || {
-            let message = format!("{} units do not fit; it holds {capacity}.", after + held);
-            precond("slot.capacity", message)
+            precond(reason!(
+                "slot.capacity/overfull",
+                units = after + held,
+                capacity
+            ))
         })?;
         slot.received += u64::from(self.added);
         slot.shrinkage += missing;

@@ -26,10 +26,10 @@ impl Action for ProductSet {
     type Plan = Product;
 
     fn check(&self) -> Result<(), Refusal> {
-        let product = self.product.as_ref().ok_or_else(|| {
-            let message = "The product is missing.";
-            invalid("product", "product", message)
-        })?;
+        let product = self
+            .product
+            .as_ref()
+            .ok_or_else(|| invalid("product", reason!("product/missing")))?;
         check_product("product", product)
     }
 
@@ -60,11 +60,8 @@ pub(crate) fn require_all_sellers(
 ) -> Result<(), Refusal> {
     for slot in catalogue::SLOTS_BY_PRODUCT.rows::<Slot>(state, id) {
         let site = machine_records::find(state, &slot.machine_id)?.site;
-        rights::require(state, caller, ProductSet::ACTION, &site).map_err(|_| {
-            let message = "This takes the permission `prices` at each site that sells it. Make \
-                           a product of your own, or have the operators decide.";
-            denied("site.permission", message)
-        })?;
+        rights::require(state, caller, ProductSet::ACTION, &site)
+            .map_err(|_| denied(reason!("site.permission/product")))?;
     }
     Ok(())
 }
@@ -84,8 +81,7 @@ pub(crate) fn next_version(state: &dyn StateRead, change: &ProductSet) -> Result
     (product.barcodes, product.deposit) = (barcodes, deposit);
     ensure(change.expected_version == version, || {
         let expected = change.expected_version;
-        let message = format!("The product is at version {version}, not {expected}.");
-        aborted("product.version", message)
+        aborted(reason!("product.version", version, expected))
     })?;
     product.version = version + 1;
     Ok(product)

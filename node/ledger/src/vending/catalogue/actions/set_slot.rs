@@ -24,8 +24,10 @@ impl Action for SlotSet {
         ids::slot("slot", &self.slot)?;
         ids::id("product_id", &self.product_id)?;
         ensure((1..=CAPACITY_MAX).contains(&self.capacity), || {
-            let message = format!("A slot holds 1 to {CAPACITY_MAX} units.");
-            invalid("slot.capacity", "capacity", message)
+            invalid(
+                "capacity",
+                reason!("slot.capacity/range", max = CAPACITY_MAX),
+            )
         })
     }
 
@@ -33,14 +35,14 @@ impl Action for SlotSet {
         let machine = rights::machine(view.state, caller, Self::ACTION, &self.machine_id)?;
         let product = &self.product_id;
         ensure(catalogue::product(view.state, product).is_some(), || {
-            not_found("product", format!("There is no product {product}."))
+            not_found(reason!("product/unknown", product))
         })?;
         owner::require(view.state, caller, product)?;
         let mut slot = catalogue::slot(view.state, &self.machine_id, &self.slot).or_else(|_| {
             let others = keys::slots_of(&self.machine_id);
             let others = view.state.scan(&others, None, SLOTS_PER_MACHINE_MAX);
             ensure(others.len() < SLOTS_PER_MACHINE_MAX, || {
-                exhausted("slot.count", "The machine has too many slots.")
+                exhausted(reason!("slot.count/machine"))
             })
             .map(|()| Slot {
                 machine_id: self.machine_id.clone(),
@@ -52,23 +54,23 @@ impl Action for SlotSet {
             self.expected_version
                 .is_none_or(|expected| expected == slot.version),
             || {
-                aborted(
+                aborted(reason!(
                     "slot.version",
-                    format!(
-                        "The slot is at version {}, not {}.",
-                        slot.version,
-                        self.expected_version()
-                    ),
-                )
+                    version = slot.version,
+                    expected_version = self.expected_version()
+                ))
             },
         )?;
         let inside = slot.stock + slot.held;
         ensure(inside == 0 || slot.product_id == self.product_id, || {
-            let message = format!("{inside} units of {} are in it.", slot.product_id);
-            precond("slot.product", message)
+            precond(reason!(
+                "slot.product/not_empty",
+                inside,
+                product_id = slot.product_id
+            ))
         })?;
         ensure(self.capacity >= inside, || {
-            precond("slot.capacity", format!("{inside} units are in it."))
+            precond(reason!("slot.capacity/below_stock", inside))
         })?;
         slot.product_id.clone_from(&self.product_id);
         slot.capacity = self.capacity;

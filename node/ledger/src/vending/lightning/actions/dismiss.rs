@@ -21,7 +21,7 @@ impl Action for LightningDismiss {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let invoice = invoices::find(view.state, &self.invoice_id)?;
         ensure(invoice.needs_operator(), || {
-            precond("lightning.loss", "This is not on the operators' list.")
+            precond(reason!("lightning.loss"))
         })?;
         if caller.member_id()? != invoice.operator_id {
             rights::machine(view.state, caller, Self::ACTION, &invoice.machine_id)?;

@@ -29,9 +29,7 @@ impl Action for LightningEnd {
         if invoice.state() == Held {
             // Else a node could take back its word while the can falls, and owe nothing.
             let vend = vend_records::find(view.state, &invoice.id)?;
-            ensure(vend.sequence == 0, || {
-                precond("lightning.ordered", "The order is out: wait for its end.")
-            })?;
+            ensure(vend.sequence == 0, || precond(reason!("lightning.ordered")))?;
         }
         Ok(invoice)
     }

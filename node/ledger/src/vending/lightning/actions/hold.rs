@@ -15,11 +15,7 @@ impl Action for LightningHold {
     fn check(&self) -> Result<(), Refusal> {
         ids::id("invoice_id", &self.invoice_id)?;
         ensure(self.deadline_height > 0, || {
-            invalid(
-                "lightning.deadline",
-                "deadline_height",
-                "A held payment has a deadline.",
-            )
+            invalid("deadline_height", reason!("lightning.deadline"))
         })
     }
 

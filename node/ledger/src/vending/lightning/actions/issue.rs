@@ -16,7 +16,7 @@ impl Action for LightningIssue {
         ids::id("invoice_id", &self.invoice_id)?;
         ids::text("declined", &self.declined)?;
         ensure(self.bolt11.is_empty() != self.declined.is_empty(), || {
-            wrong("Give the invoice, or say why there is none.")
+            invalid("bolt11", reason!("lightning.bolt11/missing"))
         })
     }
 
@@ -27,12 +27,12 @@ impl Action for LightningIssue {
             return Ok(invoice);
         }
         let hash = bolt11::payment_hash(&self.bolt11, &view.genesis.network, invoice.sats)
-            .map_err(wrong)?;
+            .map_err(|reason| invalid("bolt11", reason))?;
         if invoice.is_top_up() {
             invoices::require_fresh(view.state, &hash)?;
             invoice.payment_hash = hash;
         } else if hash != invoice.payment_hash {
-            return Err(wrong("The invoice is for another hash than the machine's."));
+            return Err(invalid("bolt11", reason!("lightning.bolt11/other_hash")));
         }
         Ok(invoice)
     }
@@ -48,8 +48,4 @@ impl Action for LightningIssue {
         }
         self.invoice_id
     }
-}
-
-fn wrong(message: &str) -> Refusal {
-    invalid("lightning.bolt11", "bolt11", message)
 }

@@ -16,12 +16,8 @@ impl Action for LightningLiquidity {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
-        takers::in_seat(view.state, caller.node()).ok_or_else(|| {
-            precond(
-                "lightning.terms",
-                "The operators have not decided that this node takes payments.",
-            )
-        })
+        takers::in_seat(view.state, caller.node())
+            .ok_or_else(|| precond(reason!("lightning.terms/undecided")))
     }
 
     fn execute(self, mut node: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {

@@ -23,27 +23,16 @@ impl Action for LightningProve {
         let invoice = tables::read::<LightningInvoice>(view.state, &key);
         let invoice = invoice
             .filter(|one| one.member_id == member_id)
-            .ok_or_else(|| {
-                not_found(
-                    "lightning.invoice",
-                    "This is the preimage of no top-up of yours.",
-                )
-            })?;
+            .ok_or_else(|| not_found(reason!("lightning.invoice/preimage")))?;
         ensure(invoice.state() != InvoiceState::Claimed, || {
-            exists("lightning.state", "This top-up is on your tab already.")
+            exists(reason!("lightning.state/credited"))
         })?;
         // The node knows all its preimages, and could hand them to a friend.
         let mut nodes =
             takers::all(view.state).filter(|node| node.operator_id == invoice.operator_id);
         let fits = invoice.state() == InvoiceState::Claiming
             || nodes.any(|node| invoice.sats <= takers::room_sats(view, &node));
-        ensure(fits, || {
-            let message = format!(
-                "{} Keep the preimage, and tell the other operators.",
-                takers::AT_LIMIT
-            );
-            precond("lightning.room", message)
-        })?;
+        ensure(fits, || precond(reason!("lightning.room/debt")))?;
         Ok(invoice)
     }
 

@@ -34,16 +34,13 @@ impl Action for LightningReceive {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         ensure(top_up::has_address(view.state, &self.member_id), || {
-            not_found("lightning.address", "There is no such Lightning address.")
+            not_found(reason!("lightning.address"))
         })?;
         tabs::has_room(view.state, &self.member_id, self.sats)?;
         let is_allowed =
             |(cap, key): &(Cap, Vec<u8>)| cap.allows(view.state, key, view.time_ms, Sats(1));
         ensure(counts(self, caller).iter().all(is_allowed), || {
-            exhausted(
-                "lightning.busy",
-                "Too many invoices were asked for. Try again in an hour.",
-            )
+            exhausted(reason!("lightning.busy"))
         })?;
         top_up::plan(view, caller, &self.member_id, self.sats)
     }

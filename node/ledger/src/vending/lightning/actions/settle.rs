@@ -24,10 +24,7 @@ impl Action for LightningSettle {
         let id = caller.member_id()?;
         let owed = debt::owed_sats(view.state, id);
         ensure(self.sats <= owed, || {
-            precond(
-                "lightning.debt",
-                format!("You owe {owed} sats, not {}.", self.sats),
-            )
+            precond(reason!("lightning.debt", owed, sats = self.sats))
         })?;
         members::limits::require(view, caller, self.sats)?;
         tabs::owns(view.state, &PrepaidBalance::tab(id), self.sats)?;

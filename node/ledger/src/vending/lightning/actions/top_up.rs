@@ -30,13 +30,7 @@ impl Action for LightningTopUp {
         tabs::has_room(state, member_id, self.sats)?;
         ensure(
             ASKED.allows(state, &keys::asked(member_id), view.time_ms, Sats(1)),
-            || {
-                let message = format!(
-                    "You have asked for {} invoices in this hour.",
-                    ASKED.sats_max
-                );
-                exhausted("lightning.asked", message)
-            },
+            || exhausted(reason!("lightning.asked", max = ASKED.sats_max)),
         )?;
         let invoice = LightningInvoice {
             for_dues: self.for_dues,

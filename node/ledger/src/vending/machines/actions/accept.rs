@@ -26,8 +26,7 @@ impl Action for MachineAccept {
         same_incarnation(&machine, self.incarnation)?;
         let vend = vends::ordered(view.state, &machine, self.sequence)?;
         ensure(vend.order_hash == self.order_hash, || {
-            let message = format!("Order {} was another one.", self.sequence);
-            precond("machine.order_hash", message)
+            precond(reason!("machine.order_hash", sequence = self.sequence))
         })?;
         Ok(vend)
     }

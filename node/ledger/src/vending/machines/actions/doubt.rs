@@ -18,8 +18,7 @@ impl Action for MachineDoubt {
 
     fn check(&self) -> Result<(), Refusal> {
         ensure((1..=MACHINES_MAX).contains(&self.machine_ids.len()), || {
-            let message = format!("Name 1 to {MACHINES_MAX} machines.");
-            invalid("machine.doubt", "machine_ids", message)
+            invalid("machine_ids", reason!("machine.doubt", max = MACHINES_MAX))
         })?;
         (self.machine_ids.iter()).try_for_each(|id| ids::id("machine_ids", id))
     }

@@ -30,8 +30,14 @@ impl Action for MachineHeartbeat {
         ids::text("detail", &self.detail)?;
         let fits = (NONCE_BYTES_MIN..=NONCE_BYTES_MAX).contains(&self.nonce.len());
         ensure(fits, || {
-            let message = format!("A nonce has {NONCE_BYTES_MIN} to {NONCE_BYTES_MAX} bytes.");
-            invalid("machine.nonce", "nonce", message)
+            invalid(
+                "nonce",
+                reason!(
+                    "machine.nonce",
+                    nonce_bytes_min = NONCE_BYTES_MIN,
+                    nonce_bytes_max = NONCE_BYTES_MAX
+                ),
+            )
         })?;
         self.served.as_ref().map_or(Ok(()), check_served)
     }
@@ -113,8 +119,10 @@ pub(in crate::vending::machines) fn changes_nothing(
 /// Validates the number and names of the served slots.
 fn check_served(served: &ServedSlots) -> Result<(), Refusal> {
     ensure(served.slots.len() <= SLOTS_PER_MACHINE_MAX, || {
-        let message = format!("A machine has at most {SLOTS_PER_MACHINE_MAX} slots.");
-        invalid("slot.count", "served.slots", message)
+        invalid(
+            "served.slots",
+            reason!("slot.count/report", max = SLOTS_PER_MACHINE_MAX),
+        )
     })?;
     let mut slots = served.slots.iter().enumerate();
     slots.try_for_each(|(index, slot)| ids::slot(&format!("served.slots[{index}]"), slot))

@@ -36,7 +36,7 @@ impl Action for MachineReceipt {
             ids::bytes32("preimage", &self.preimage)?;
         }
         ensure(self.outcome() != Outcome::Unspecified, || {
-            invalid("machine.outcome", "outcome", "The outcome is missing.")
+            invalid("outcome", reason!("machine.outcome"))
         })
     }
 
@@ -53,14 +53,12 @@ impl Action for MachineReceipt {
             None => {}
         }
         ensure(vend.order_hash == self.order_hash, || {
-            let message = format!("Order {} was another one.", self.sequence);
-            precond("machine.order_hash", message)
+            precond(reason!("machine.order_hash", sequence = self.sequence))
         })?;
         let expected = &machine.last_receipt_hash;
         ensure(*expected == self.previous_receipt_hash, || {
             let expected = hex::encode(expected);
-            let message = format!("The receipt before this one has the digest {expected}.");
-            precond("machine.receipt_chain", message)
+            precond(reason!("machine.receipt_chain", expected))
         })?;
         Ok(Plan::First(Box::new((machine, vend))))
     }

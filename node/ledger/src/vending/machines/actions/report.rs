@@ -23,8 +23,7 @@ fn check_tool(it: &ToolReport) -> Result<(), Refusal> {
         ids::id("tool.session_id", &it.session_id)?;
     }
     ensure(it.devices.len() <= DEVICES_MAX, || {
-        let message = format!("An agent reports up to {DEVICES_MAX} devices.");
-        invalid("tool.devices", "tool.devices", message)
+        invalid("tool.devices", reason!("tool.devices", max = DEVICES_MAX))
     })
 }
 
@@ -59,12 +58,17 @@ impl Action for MachineReport {
         same_incarnation(&machine, self.incarnation)?;
         let last = machine.last_report_number;
         ensure(self.number > last, || {
-            let message = format!("Report {} was taken in before.", self.number);
-            exists("machine.report_number", message)
+            exists(reason!(
+                "machine.report_number/repeated",
+                number = self.number
+            ))
         })?;
         ensure(self.number - last == 1, || {
-            let message = format!("Report {} was expected, not {}.", last + 1, self.number);
-            precond("machine.report_number", message)
+            precond(reason!(
+                "machine.report_number/gap",
+                expected = last + 1,
+                number = self.number
+            ))
         })?;
         Ok(machine)
     }

@@ -34,11 +34,11 @@ impl Action for MachineReset {
         let key_owner = Principal::find(view.state, &self.key);
         let own = Principal::Machine(machine.id.clone());
         ensure(key_owner.is_none_or(|key_owner| key_owner == own), || {
-            exists("machine.key", "Somebody else holds this key.")
+            exists(reason!("machine.key"))
         })?;
         former_keys::require_own(view, &self.key, &own)?;
         ensure(machine.incarnation < u32::MAX, || {
-            precond("machine.incarnation", "The machine was reset too often.")
+            precond(reason!("machine.incarnation/exhausted"))
         })?;
         Ok(machine)
     }

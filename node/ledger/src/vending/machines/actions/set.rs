@@ -27,10 +27,10 @@ impl Action for MachineSet {
     type Plan = (Machine, Vec<Offer>);
 
     fn check(&self) -> Result<(), Refusal> {
-        let machine = self.machine.as_ref().ok_or_else(|| {
-            let message = "The machine is missing.";
-            invalid("machine", "machine", message)
-        })?;
+        let machine = self
+            .machine
+            .as_ref()
+            .ok_or_else(|| invalid("machine", reason!("machine/missing")))?;
         check_machine("machine", machine)
     }
 
@@ -42,9 +42,7 @@ impl Action for MachineSet {
             rights::require(view.state, caller, Self::ACTION, &before.site)?;
             let is_owned = |site| sites::find(view.state, site).is_some();
             ensure(is_owned(&before.site) || !is_owned(&wanted.site), || {
-                let message = "This machine is everybody's. More than half of the operators \
-                               decide whose it becomes: propose it.";
-                denied("site.together", message)
+                denied(reason!("site.together/machine"))
             })?;
             offers = moves::offers(view, caller, before, &wanted.site)?;
             if !offers.is_empty() {
@@ -71,7 +69,7 @@ impl Action for MachineSet {
         let key_owner = Principal::find(view.state, &wanted.key);
         let own = Principal::Machine(wanted.id.clone());
         ensure(key_owner.is_none_or(|key_owner| key_owner == own), || {
-            exists("machine.key", "Somebody else holds this key.")
+            exists(reason!("machine.key"))
         })?;
         former_keys::require_own(view, &wanted.key, &own)?;
         // Taking it would make the proposal void that brings in this node.
@@ -79,9 +77,7 @@ impl Action for MachineSet {
             former_keys::owner(view, &wanted.curve_key),
             Some(Principal::Node(_))
         );
-        ensure(!is_nodes, || {
-            exists("machine.key", "Somebody else holds this key.")
-        })?;
+        ensure(!is_nodes, || exists(reason!("machine.key")))?;
         Ok((wanted, offers))
     }
 

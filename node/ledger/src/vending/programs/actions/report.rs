@@ -52,10 +52,11 @@ impl Action for ProgramReport {
                 .all(|one| one.name.len() <= NAME_BYTES_MAX);
         ensure(fits, || {
             invalid(
-                "program.memos",
                 "memos",
-                format!(
-                    "There are {MEMOS_MAX} memos at most, with names of {NAME_BYTES_MAX} bytes."
+                reason!(
+                    "program.memos",
+                    memos_max = MEMOS_MAX,
+                    name_bytes_max = NAME_BYTES_MAX
                 ),
             )
         })
@@ -69,7 +70,7 @@ impl Action for ProgramReport {
         let is_late =
             || Turn::of(view.state, &programs::job_name(&program), self.turn).has_missed(&node);
         ensure(turn_ms.is_some() || is_late(), || {
-            aborted("program.turn", "This turn is over.")
+            aborted(reason!("program.turn"))
         })?;
         Ok((program, turn_ms))
     }

@@ -25,10 +25,7 @@ impl Action for ProgramSwitch {
             .iter()
             .any(|one| one.number == self.version);
         ensure(is_kept || self.version == 0, || {
-            not_found(
-                "program.version",
-                format!("Version {} is none of those that are kept.", self.version),
-            )
+            not_found(reason!("program.version", version = self.version))
         })?;
         Ok(program)
     }

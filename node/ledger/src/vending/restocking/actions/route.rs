@@ -22,7 +22,7 @@ const ROUTES_MAX: usize = 256;
 
 static QUOTA: Quota = Quota {
     things: "routes",
-    rule: "route.count",
+    reason: |max| reason!("route.count", max),
     max: ROUTES_MAX as u64,
     binds_sole_operator: true,
 };
@@ -42,13 +42,7 @@ impl Action for RouteSet {
         let unique: BTreeSet<&MachineId> = self.machine_ids.iter().collect();
         ensure(
             unique.len() == self.machine_ids.len() && unique.len() <= STOPS_MAX,
-            || {
-                invalid(
-                    "route.machines",
-                    "machine_ids",
-                    format!("A route has {STOPS_MAX} machines at most, each once."),
-                )
-            },
+            || invalid("machine_ids", reason!("route.machines", max = STOPS_MAX)),
         )?;
         unique.iter().try_for_each(|id| ids::id("machine_ids", id))
     }
@@ -61,12 +55,11 @@ impl Action for RouteSet {
             // The right to fill one machine is enough, as the others may have moved.
             Some(before) => ensure(
                 before.machine_ids.iter().any(|id| fills(id).is_ok()),
-                || exists("route.id", "Others have a route of this name."),
+                || exists(reason!("route.id")),
             ),
-            None if self.machine_ids.is_empty() => Err(not_found(
-                "route",
-                format!("There is no route {}.", self.id),
-            )),
+            None if self.machine_ids.is_empty() => {
+                Err(not_found(reason!("route/unknown", id = self.id)))
+            }
             None => QUOTA.require(view, &operator(view, caller, self)),
         }
     }

@@ -29,7 +29,7 @@ impl Action for StockSend {
         ids::slot("slot", &self.slot)?;
         ids::id("to_site_id", &self.to_site_id)?;
         ensure(self.units > 0, || {
-            invalid("stock.units", "units", "Send one unit or more.")
+            invalid("units", reason!("stock.units/zero"))
         })
     }
 
@@ -39,13 +39,10 @@ impl Action for StockSend {
         let is_known = self.to_site_id == machine.site
             || rights::known_site(view.state, caller, &self.to_site_id).is_ok();
         ensure(is_known, || {
-            invalid("stock.site", "to_site_id", "There is no such site.")
+            invalid("to_site_id", reason!("stock.site/unknown"))
         })?;
         ensure(self.units <= slot.stock, || {
-            precond(
-                "slot.stock",
-                format!("Only {} can be taken out.", slot.stock),
-            )
+            precond(reason!("slot.stock/removal", stock = slot.stock))
         })?;
         let id = ids::fresh('s', caller);
         ids::require_free(shipments::find(view.state, &id).is_none())?;
@@ -82,27 +79,21 @@ impl Action for StockReceive {
         let machine = rights::machine(view.state, caller, Self::ACTION, &self.machine_id)?;
         let mut slot = catalogue::slot(view.state, &self.machine_id, &self.slot)?;
         let mut shipment = shipments::find(view.state, &self.shipment_id)
-            .ok_or_else(|| not_found("shipment", "No such goods are on their way."))?;
+            .ok_or_else(|| not_found(reason!("shipment")))?;
         let mut site_ids = sites::lineage(view.state, &machine.site)
             .map(|site| site.id)
             .chain([machine.site.clone()]);
         ensure(
             site_ids.any(|id| id == shipment.to_site_id || id == shipment.from_site_id),
-            || {
-                invalid(
-                    "stock.site",
-                    "machine_id",
-                    "This machine stands at another site than the goods were sent to.",
-                )
-            },
+            || invalid("machine_id", reason!("stock.site/other")),
         )?;
         ensure(slot.product_id == shipment.product_id, || {
             invalid(
-                "slot.product",
                 "slot",
-                format!(
-                    "This slot sells {}, not {}.",
-                    slot.product_id, shipment.product_id
+                reason!(
+                    "slot.product/other",
+                    product_id = slot.product_id,
+                    given_product_id = shipment.product_id
                 ),
             )
         })?;
@@ -113,18 +104,10 @@ impl Action for StockReceive {
         );
         let units = if self.units == 0 { left } else { self.units };
         ensure(units <= left, || {
-            invalid(
-                "stock.units",
-                "units",
-                format!("Only {left} are on their way."),
-            )
+            invalid("units", reason!("stock.units/in_transit", left))
         })?;
         ensure(units <= room, || {
-            invalid(
-                "slot.capacity",
-                "units",
-                format!("{units} units do not fit; there is room for {room}."),
-            )
+            invalid("units", reason!("slot.capacity/room", units, room))
         })?;
         let mut lots = Lots::of(view.state, &slot);
         coming
@@ -132,7 +115,7 @@ impl Action for StockReceive {
             .into_iter()
             .for_each(|lot| lots.add(lot));
         ensure(lots.0.len() <= LOTS_MAX, || {
-            exhausted("lot.count", format!("A slot has {LOTS_MAX} lots at most."))
+            exhausted(reason!("lot.count", max = LOTS_MAX))
         })?;
         slot.stock += units;
         slot.received += u64::from(units);

@@ -16,20 +16,12 @@ use crate::vending::restocking::lots::{LOTS_MAX, Lots, is_past};
 fn left_after(visit: &SlotVisit, slot: &Slot, counted: u32) -> Result<u32, Refusal> {
     let kept = counted
         .checked_sub(visit.discarded)
-        .ok_or_else(|| precond("slot.stock", format!("Only {counted} can be taken out.")))?;
+        .ok_or_else(|| precond(reason!("slot.stock/removal", stock = counted)))?;
     let (after, Slot { capacity, held, .. }) = (kept + visit.added, slot);
     ensure(after <= *capacity, || {
-        precond(
-            "slot.capacity",
-            format!("{after} units do not fit; it holds {capacity}."),
-        )
+        precond(reason!("slot.capacity/overfull", units = after, capacity))
     })?;
-    ensure(after >= *held, || {
-        precond(
-            "slot.stock",
-            format!("Purchases that have not ended hold {held}: so many must stay."),
-        )
-    })?;
+    ensure(after >= *held, || precond(reason!("slot.stock/held", held)))?;
     Ok(after)
 }
 
@@ -48,22 +40,12 @@ impl Action for SlotVisit {
             ("added", self.added),
         ] {
             ensure(units <= CAPACITY_MAX, || {
-                invalid(
-                    "slot.capacity",
-                    field,
-                    format!("A slot holds at most {CAPACITY_MAX} units."),
-                )
+                invalid(field, reason!("slot.capacity/max", max = CAPACITY_MAX))
             })?;
         }
         ensure(
             self.counted.is_some() || self.added + self.discarded > 0,
-            || {
-                invalid(
-                    "slot.visit",
-                    "counted",
-                    "Nothing was counted, taken out or put in.",
-                )
-            },
+            || invalid("counted", reason!("slot.visit")),
         )
     }
 
@@ -72,12 +54,7 @@ impl Action for SlotVisit {
         let mut slot = catalogue::slot(view.state, &self.machine_id, &self.slot)?;
         let expected = slot.stock + slot.held;
         ensure(self.expected.is_none_or(|said| said == expected), || {
-            aborted(
-                "slot.changed",
-                format!(
-                    "Something was sold or put in meanwhile: {expected} are expected now. Load the page anew, and count again."
-                ),
-            )
+            aborted(reason!("slot.changed", expected))
         })?;
         let counted = self.counted.unwrap_or(expected);
         let after = left_after(self, &slot, counted)?;
@@ -93,7 +70,7 @@ impl Action for SlotVisit {
             units: self.added,
         };
         ensure(self.added == 0 || !is_past(&new, today), || {
-            precond("lot.date", format!("{} is past.", self.best_before))
+            precond(reason!("lot.date", best_before = self.best_before))
         })?;
         let mut lots = Lots::of(view.state, &slot);
         lots.add(Lot {
@@ -104,21 +81,13 @@ impl Action for SlotVisit {
         lots.take(missing + spoilt, |_| true);
         lots.add(new);
         ensure(self.added == 0 || lots.0.len() <= LOTS_MAX, || {
-            exhausted("lot.count", format!("A slot has {LOTS_MAX} lots at most."))
+            exhausted(reason!("lot.count", max = LOTS_MAX))
         })?;
         if self.reason.trim_ascii().is_empty() {
             ensure(counted == expected, || {
-                precond(
-                    "slot.shrinkage",
-                    format!("{expected} were expected, not {counted}: say why."),
-                )
+                precond(reason!("slot.shrinkage/count", expected, counted))
             })?;
-            ensure(spoilt == 0, || {
-                precond(
-                    "slot.shrinkage",
-                    "More is taken out than is past its date: say why.",
-                )
-            })?;
+            ensure(spoilt == 0, || precond(reason!("slot.shrinkage/expired")))?;
         }
 
         slot.received += u64::from(found + self.added);

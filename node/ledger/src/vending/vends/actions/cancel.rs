@@ -20,15 +20,13 @@ impl Action for VendCancel {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Vend, Refusal> {
         let vend = vend_records::find(view.state, &self.vend_id)?;
         ensure(vend.quoted_by == caller.principal.encode(), || {
-            let message = "Only who asked for the price can give it up.";
-            denied("vend.quoted_by", message)
+            denied(reason!("vend.quoted_by"))
         })?;
         ensure(vend.state() != VendState::Expired, || {
-            exists("vend.state", "The vend is over already.")
+            exists(reason!("vend.state/over"))
         })?;
         ensure(vend.state() == VendState::Reserved, || {
-            let message = "Money has come or is on its way, so that the vend goes on.";
-            precond("vend.state", message)
+            precond(reason!("vend.state/paid"))
         })?;
         Ok(vend)
     }

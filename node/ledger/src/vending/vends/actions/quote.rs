@@ -74,18 +74,13 @@ fn price(
             vends::charge::plan(view, &terms, &machine.site, &quote.member_id, &offered)?;
         ensure(
             quote.amount_max == 0 || charge.amount <= quote.amount_max,
-            || precond("vend.price", "The price has gone up. Nothing was bought."),
+            || precond(reason!("vend.price/raised")),
         )?;
         spending::require_key(view, caller, &terms, charge.amount)?;
         return Ok(Quote::in_currency(offered, promoted, Some(charge)));
     }
     if !quote.basket.is_empty() {
-        ensure(caller.has(Role::Machine), || {
-            denied(
-                "vend.basket",
-                "Only a fridge asks for the price of a basket.",
-            )
-        })?;
+        ensure(caller.has(Role::Machine), || denied(reason!("vend.basket")))?;
         fridge::require_fridge(machine)?;
         wallet::require_address(view)?;
         wallet::require_seen(view)?;
@@ -153,16 +148,11 @@ impl Action for VendQuote {
         }
         let ways = [self.from_tab, self.from_account, !self.basket.is_empty()];
         ensure(ways.iter().filter(|way| **way).count() <= 1, || {
-            invalid(
-                "vend.from_account",
-                "from_account",
-                "Choose one of from_tab, from_account and basket.",
-            )
+            invalid("from_account", reason!("vend.from_account"))
         })?;
         if self.member_id.is_empty() {
             ensure(!self.from_tab && !self.from_account, || {
-                let message = "A guest has no tab.";
-                invalid("vend.from_tab", "from_tab", message)
+                invalid("from_tab", reason!("vend.from_tab"))
             })?;
             if self.claim_key.is_empty() {
                 return Ok(());
@@ -170,8 +160,7 @@ impl Action for VendQuote {
             return public_key::check("claim_key", &self.claim_key);
         }
         ensure(self.claim_key.is_empty(), || {
-            let message = "A member is credited on the tab, without a claim.";
-            invalid("vend.claim_key", "claim_key", message)
+            invalid("claim_key", reason!("vend.claim_key"))
         })?;
         ids::id("member_id", &self.member_id)
     }
@@ -194,19 +183,20 @@ impl Action for VendQuote {
         sellable::require(view, &machine)?;
         sellable::require_slot(&machine, &self.slot)?;
         ensure(slot.stock > 0 || !self.basket.is_empty(), || {
-            let message = format!("Slot {} of {} is empty.", slot.slot, machine.id);
-            precond("slot.stock", message)
+            precond(reason!(
+                "slot.stock/empty",
+                slot = slot.slot,
+                machine_id = machine.id
+            ))
         })?;
         quotes::require_room(view, caller, &self.machine_id)?;
         let product = catalogue::product(view.state, &slot.product_id)
-            .ok_or_else(|| not_found("product", "The slot's product is gone."))?;
+            .ok_or_else(|| not_found(reason!("product/removed")))?;
         let plan = price(self, view, caller, &machine, slot.offers(&product))?;
         let price_sats = plan.priced.price_sats;
         let most = self.price_sats_max;
         ensure(most == Sats::ZERO || price_sats <= most, || {
-            let message =
-                format!("The price has gone up to {price_sats} sats. Nothing was bought.");
-            precond("vend.price", message)
+            precond(reason!("vend.price/quote", price_sats))
         })?;
         if self.from_tab {
             own_tab(caller, &self.member_id)?;
@@ -216,9 +206,7 @@ impl Action for VendQuote {
             tabs::can_spend(view, &self.member_id, price_sats)?;
         }
         let free = vend_records::find(view.state, &vend_id(caller)).is_err();
-        ensure(free, || {
-            precond("vend.id", "Ask again with another request id.")
-        })?;
+        ensure(free, || precond(reason!("vend.id")))?;
         address::require_unused(view)?;
         Ok(plan)
     }
@@ -311,16 +299,14 @@ fn buyer(
     let may_name_others = [Role::Operator, Role::Staff, Role::Machine, Role::Node]
         .iter()
         .any(|role| caller.has(*role));
-    ensure(own || may_name_others, || {
-        denied("vend.member", "You can buy for yourself or as a guest.")
-    })?;
+    ensure(own || may_name_others, || denied(reason!("vend.member")))?;
     let member = members::find(view.state, member_id)
-        .ok_or_else(|| not_found("member", format!("There is no member {member_id}.")))?;
+        .ok_or_else(|| not_found(reason!("member/unknown", id = member_id)))?;
     ensure(
         suspension::is_active_at(view.state, &member, site_id),
         || {
             let status = member.status().as_str_name().to_lowercase();
-            denied("member.status", format!("The membership is {status}."))
+            denied(reason!("member.status/buyer", status))
         },
     )
 }
@@ -329,7 +315,5 @@ fn buyer(
 /// as the buyer, could spend everybody's money.
 fn own_tab(caller: &Caller, member_id: &MemberId) -> Result<(), Refusal> {
     let own = caller.member.as_ref().map(|own| own.id.as_str());
-    ensure(own == Some(member_id), || {
-        denied("vend.tab", "You can buy on your own tab only.")
-    })
+    ensure(own == Some(member_id), || denied(reason!("vend.tab")))
 }

@@ -37,9 +37,7 @@ impl Action for ClaimRedeem {
         let bytes = redeem_bytes(&cluster, &vend.id, &member_id);
         claims::is_theirs(&vend, caller, &bytes, &self.signature)?;
         let sats = prepaid_balance::own_sats(view.state, &PrepaidBalance::of(&vend));
-        ensure(sats > Sats::ZERO, || {
-            precond("claim.empty", "Nothing is left over of this vend.")
-        })?;
+        ensure(sats > Sats::ZERO, || precond(reason!("claim.empty")))?;
         tabs::has_room(view.state, &member_id, sats)?;
         Ok(Plan {
             vend: Box::new(vend),

@@ -20,12 +20,9 @@ impl Action for VendResolve {
         ids::text("reason", &self.reason)?;
         let outcome = self.outcome();
         let known = matches!(outcome, VendState::Dispensed | VendState::Credited);
-        ensure(known, || {
-            let message = "The outcome is DISPENSED or CREDITED.";
-            invalid("vend.outcome", "outcome", message)
-        })?;
+        ensure(known, || invalid("outcome", reason!("vend.outcome")))?;
         ensure(!self.reason.is_empty(), || {
-            invalid("vend.reason", "reason", "A decision needs a reason.")
+            invalid("reason", reason!("vend.reason"))
         })
     }
 
@@ -35,11 +32,11 @@ impl Action for VendResolve {
         let ended = matches!(vend.state(), VendState::Dispensed | VendState::Credited);
         ensure(!ended, || {
             let state = vend.state().as_str_name();
-            exists("vend.state", format!("The vend is {state} already."))
+            exists(reason!("vend.state/resolved", state))
         })?;
         ensure(vend.state() == VendState::Uncertain, || {
             let state = vend.state().as_str_name();
-            precond("vend.state", format!("The vend is {state}, not UNCERTAIN."))
+            precond(reason!("vend.state/not_uncertain", state))
         })?;
         Ok(vend)
     }
