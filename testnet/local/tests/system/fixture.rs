@@ -8,7 +8,8 @@ mod club;
 mod extras;
 mod make;
 mod standby;
-pub(crate) mod stored;
+mod stored;
+mod switch;
 mod treasury;
 
 use std::{fs, path::Path, time::Duration};
