@@ -43,20 +43,18 @@ pub fn actions() -> String {
 #[must_use]
 pub fn protocol_versions() -> String {
     let mut page = "# Protocol versions\n\n\
-        A protocol version defines what each action does. Its changes apply once the operators have\n\
-        [approved it](../operators/upgrade.md). Version 0 is the first release.\n\n\
+        A protocol version defines what each action does. Its changes apply once the federation has\n\
+        [switched to it](../operators/upgrade.md). Here is what the newest one changes.\n\n\
         This page is [generated](../contributors/documentation.md) from the source code.\n"
         .to_owned();
-    for version in (1..=NEWEST).rev() {
-        page += &format!("\n## Version {version}\n\n");
-        for (_, sentence) in CHANGES.iter().filter(|(since, _)| *since == version) {
-            page += &format!("- {sentence}\n");
-        }
-        let added = ACTIONS.iter().filter(|one| one.since_rules == version);
-        let names = Vec::from_iter(added.map(|one| format!("`{}`", one.name)));
-        if !names.is_empty() {
-            page += &format!("- New [actions](actions.md): {}.\n", names.join(", "));
-        }
+    page += &format!("\n## Version {NEWEST}\n\n");
+    for (_, sentence) in CHANGES.iter().filter(|(since, _)| *since == NEWEST) {
+        page += &format!("- {sentence}\n");
+    }
+    let added = ACTIONS.iter().filter(|one| one.since_rules == NEWEST);
+    let names = Vec::from_iter(added.map(|one| format!("`{}`", one.name)));
+    if !names.is_empty() {
+        page += &format!("- New [actions](actions.md): {}.\n", names.join(", "));
     }
     page
 }

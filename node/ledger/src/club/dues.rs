@@ -72,7 +72,11 @@ pub(crate) static FEATURE: Feature = Feature {
 static REVIEWS: Queue = Queue {
     table: keys::REVIEWS,
     times: Some(keys::REVIEW_TIMES),
-    fire: |scope, id| review(scope, &id.into()),
+    fire: |scope, id| {
+        // A review reads the club, the household and its open invoices, often without changing them.
+        scope.meter().declare(150);
+        review(scope, &id.into());
+    },
 };
 
 /// A day that the ledger has written.

@@ -31,8 +31,8 @@ pub(crate) const DEADLINE: Limits = Limits {
     ..ACTION
 };
 
-/// The cost that a deadline declares, and an action unless it has its own.
-pub(crate) const STEP_COST: u64 = 50;
+/// The cost that a deadline or a row of a sweep declares, and an action unless it has its own.
+pub(crate) const STEP_COST: u64 = 20;
 
 /// What checking a signature costs.
 const SIGNATURE_WORK: u64 = 50;

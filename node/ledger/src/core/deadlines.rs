@@ -137,8 +137,9 @@ impl Queue {
             if self.times.is_some() {
                 scope.delete(self.time(id));
             }
-            scope.declaring(name, budget::STEP_COST, |scope| (self.fire)(scope, id));
+            (self.fire)(scope, id);
         };
+        let fire = |scope: &mut Scope<'_>| scope.declaring(name, budget::STEP_COST, fire);
         let step = || format!("deadline/{name}/{}", hex::encode(&key[self.table.len()..]));
         let why = if scope.is_voided(step) {
             void::VOIDED

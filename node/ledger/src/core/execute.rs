@@ -257,7 +257,10 @@ fn transaction(scope: &mut Scope<'_>, envelope: &Envelope, budget: &mut Budget) 
     }
     scope.end_share_at(before + left);
     scope.charge(budget::envelope_work(envelope));
-    let receipt = carry_out(scope, envelope, &caller);
+    let name = &envelope.body.name;
+    let kind = registry::known(name, scope.protocol_version());
+    let cost = kind.map_or(budget::STEP_COST, |kind| kind.cost);
+    let receipt = scope.declaring(name, cost, |scope| carry_out(scope, envelope, &caller));
     budget.charge(account, scope.work() - before);
     Ended::Now(receipt)
 }

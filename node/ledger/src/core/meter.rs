@@ -102,11 +102,17 @@ impl Meter {
         self.charge(read_units(bytes));
     }
 
+    /// Adds to the declared cost of the running action or deadline.
+    pub(crate) fn declare(&self, units: u64) {
+        self.add(&self.declared, units);
+    }
+
     /// Runs an action or deadline at its declared cost, and notes if that does not cover its reads.
-    pub(crate) fn declaring<T>(&self, name: &str, declared: u64, work: impl FnOnce() -> T) -> T {
-        let (rows, reads) = (self.rows.get(), self.reads.get());
-        self.add(&self.declared, declared);
+    pub(crate) fn declaring<T>(&self, name: &str, cost: u64, work: impl FnOnce() -> T) -> T {
+        let (rows, reads, before) = (self.rows.get(), self.reads.get(), self.declared.get());
+        self.declare(cost);
         let result = work();
+        let declared = self.declared.get() - before;
         let covered = READS_PER_ROW_UNIT * (self.rows.get() - rows);
         let needed = (self.reads.get() - reads).saturating_sub(covered);
         if needed > declared {

@@ -52,7 +52,7 @@ pub(crate) struct ActionKind {
     pub(crate) description: &'static Description,
     pub(crate) readers: fn(&[u8], &dyn StateRead, &Principal) -> Option<ActionTexts>,
     pub(crate) ordinary_bytes_max: usize,
-    cost: u64,
+    pub(crate) cost: u64,
     also_with: Option<Permission>,
     check: fn(&[u8], u32) -> Result<(), Refusal>,
     guard: fn(&View<'_>, &Caller, &[u8]) -> Result<(), Refusal>,
@@ -117,10 +117,8 @@ impl ActionKind {
         caller: &Caller,
         payload: &[u8],
     ) -> Result<String, Refusal> {
-        scope.declaring(self.description.name, self.cost, |scope| {
-            self.admit(caller, &scope.view())?;
-            (self.run)(scope, caller, payload)
-        })
+        self.admit(caller, &scope.view())?;
+        (self.run)(scope, caller, payload)
     }
 
     fn admit(&self, caller: &Caller, view: &View<'_>) -> Result<(), Refusal> {

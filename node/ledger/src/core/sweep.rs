@@ -4,6 +4,7 @@
 //! that starts it, and leaves nothing in the state.
 
 use crate::StateRead;
+use crate::core::budget;
 use crate::core::deadlines::Queue;
 use crate::core::keys::SWEEPS;
 use crate::core::scope::Scope;
@@ -49,6 +50,7 @@ pub(crate) fn resume(
                     queue.set(scope, id, Some(scope.time_ms() + 1));
                     return false;
                 }
+                scope.meter().declare(budget::STEP_COST);
                 // An earlier visit may have changed or deleted it.
                 if let Some(value) = scope.get(&key) {
                     visit(scope, &key, &value);

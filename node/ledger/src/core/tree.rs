@@ -87,6 +87,9 @@ pub(crate) fn follow(scope: &mut Scope<'_>) {
     if !is_whole {
         is_whole = grow(scope, &mut keys);
     }
+    while !is_whole && scope.switched_to().is_some() {
+        is_whole = grow(scope, &mut keys);
+    }
     let secret = digest::secret(scope);
     let leaves = keys.iter().map(|key| {
         let (key_path, salt) = (hash(&[key]), hash(&[&secret, key]));
@@ -106,8 +109,7 @@ pub(crate) fn follow(scope: &mut Scope<'_>) {
 
 /// Adds the next batch of keys that predate the tree. Returns whether it was the last.
 fn grow(scope: &mut Scope<'_>, keys: &mut Vec<Vec<u8>>) -> bool {
-    let after = scope.get(GROWING);
-    let mut left = scope.switched_to().map_or(GROWN_PER_BLOCK, |_| usize::MAX);
+    let (after, mut left) = (scope.get(GROWING), GROWN_PER_BLOCK);
     for table in provable_tables(scope.protocol_version()) {
         if after
             .as_ref()

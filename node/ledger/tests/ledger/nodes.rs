@@ -102,7 +102,7 @@ fn all_changes_of_one_block_make_one_next_roster() {
     let mut federation = Federation::new();
     let gone = federation.roster().nodes[0].node.clone().unwrap();
     let mut digests = Vec::new();
-    for kind in [add(ECHO), replace(CHARLIE, FOXTROT)] {
+    for kind in [add(ECHO), remove(BRAVO)] {
         let digest = federation.force(ALPHA, kind).unwrap();
         federation.approve(DELTA, &digest).unwrap();
         digests.push(digest);
@@ -121,10 +121,10 @@ fn all_changes_of_one_block_make_one_next_roster() {
     assert!(receipts.iter().all(|receipt| receipt.refusal.is_none()));
     let next = federation.next_roster().unwrap();
     assert_eq!((next.number, next.changes.len()), (1, 3));
-    assert_eq!(names(&next), ["node-1", "late-51", "node-3"]);
+    assert_eq!(names(&next), ["node-2", "node-3"]);
     assert_eq!(federation.standbys(), ["late-50"]);
     let seats: Vec<u32> = next.nodes.iter().map(|node| node.seat).collect();
-    assert_eq!(seats, [1, 5, 3]);
+    assert_eq!(seats, [2, 3]);
     for node in &next.nodes {
         let key = &node.node.as_ref().unwrap().key;
         assert_eq!(query::seat_of(&federation.state, key), Some(node.seat));

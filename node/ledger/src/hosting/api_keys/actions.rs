@@ -55,6 +55,8 @@ impl Action for ApiKeyCreate {
     /// The public key of the node that accepts the token.
     type Plan = Vec<u8>;
 
+    const COST: u64 = 300;
+
     fn check(&self) -> Result<(), Refusal> {
         check_ids(&self.site_id, &self.id)?;
         ensure(self.more_site_ids.len() < SITES_MAX, || {

@@ -106,11 +106,12 @@ fn a_batch_needs_the_right_to_one_club_and_has_at_most_a_hundred_valid_membershi
 
 #[test]
 fn batches_get_no_more_of_a_block_than_single_actions_would() {
-    let (sets, mut club) = (billed_for_a_year("m", 100), treasury());
-    let halves = [&sets[..30], &sets[30..]].map(|it| club.written(OPERATOR, MANY, &batch(it)));
-    let receipts = club.block(&halves);
-    let taken = done(&receipts[0].subject) + done(&receipts[1].subject);
-    assert!((31..100).contains(&taken), "{taken}");
+    let (sets, mut club) = (billed_for_a_year("m", 230), treasury());
+    let parts = [&sets[..30], &sets[30..130], &sets[130..]];
+    let batches = parts.map(|it| club.written(OPERATOR, MANY, &batch(it)));
+    let receipts = club.block(&batches);
+    let taken: usize = receipts.iter().map(|it| done(&it.subject)).sum();
+    assert!((31..230).contains(&taken), "{taken}");
     let next = [taken - 1, taken].map(|at| is_member(&club, &format!("m{at}")));
     assert_eq!(next, [true, false]);
     let work = club.last.as_ref().unwrap().work;

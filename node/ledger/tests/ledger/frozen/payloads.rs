@@ -180,7 +180,7 @@ fn every_payload_is_read_or_refused_as_at_the_release() {
         }
     }
     assert_covers(&answers, &["the bytes are damaged"]);
-    assert_released(&answers, "PAYLOADS");
+    assert_released(&answers, "6408210d7efeec87");
 }
 
 #[test]

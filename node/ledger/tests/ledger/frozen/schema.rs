@@ -15,7 +15,7 @@ pub(super) const VERSIONS: [&str; 2] = [
 ];
 
 /// The digests of the tables of the released versions. A release adds one.
-const RELEASED: [&str; 1] = ["SCHEMA"];
+const RELEASED: [&str; 1] = ["987beee460cf858d"];
 
 /// What the ledger decodes from outside besides payloads.
 const ENVELOPES: [&str; 3] = ["SignedAction", "ActionBody", "Dispatch"];

@@ -102,5 +102,5 @@ fn the_nearest_action_is_the_one_that_the_release_suggested() {
         }
         answers.push(said);
     }
-    assert_released(&answers, "ae3fee019f2c6145");
+    assert_released(&answers, "9a7d2d61988a3a6d");
 }

@@ -4,6 +4,7 @@ use std::iter::once;
 
 use dctrl_ledger::{StateRead, audit, query};
 use dctrl_proto::protocol_version::{NEWEST, OLDEST};
+use dctrl_proto::v1::Site;
 use dctrl_proto::v1::{Door, PaymentState};
 use prost::Message;
 use serde_json::{Value, json};
@@ -62,11 +63,12 @@ fn many_doors_of_a_large_club_get_their_lists_over_several_blocks() {
 
 #[test]
 fn many_members_who_lose_their_role_leave_a_doors_list_over_several_blocks() {
-    take_the_role_from_many_members(OLDEST, &[]);
-    take_the_role_from_many_members(NEWEST, &["guest"]);
+    for version in [OLDEST, NEWEST] {
+        take_the_role_from_many_members(version);
+    }
 }
 
-fn take_the_role_from_many_members(version: u32, roles_left: &[&str]) {
+fn take_the_role_from_many_members(version: u32) {
     let mut all = hall(version);
     members_with_fobs(&mut all, 800);
     let fob = |number: usize| {
@@ -82,7 +84,7 @@ fn take_the_role_from_many_members(version: u32, roles_left: &[&str]) {
     assert_eq!(listed(&all, "front"), 3200);
     let grant = |number| {
         let id = format!("member-{number}");
-        let grant = json!({"site_id": "hall", "member_id": id, "roles": roles_left});
+        let grant = json!({"site_id": "hall", "member_id": id, "roles": ["guest"]});
         all.signed(By::Seed(OPERATOR), "site.grant", &grant)
     };
     let grants: Vec<_> = (0..800).map(grant).collect();
@@ -142,6 +144,19 @@ fn a_flood_of_small_payments_does_not_hold_up_the_chains_tip() {
 #[test]
 fn an_upgraded_federation_builds_its_indexes_while_it_goes_on_working() {
     let mut all = Federation::from_state(STARTS.named("5000 sites"));
+    // More sites than one block can index. The state's digest does not cover them.
+    let room = Site::decode(&*all.state.get(b"site/room-0").unwrap()).unwrap();
+    let more = (5000..12_000).map(|number| {
+        let site = Site {
+            id: format!("room-{number}").into(),
+            ..room.clone()
+        };
+        (
+            format!("site/{}", site.id).into_bytes(),
+            Some(site.encode_to_vec()),
+        )
+    });
+    all.state.apply(&more.collect());
     let is_built =
         |all: &Federation| all.state.get(b"index-progress/sites-by-parent") == Some(Vec::new());
     let cash = json!({"member_id": "alice", "sats": 5000, "reason": "coins"});
@@ -158,8 +173,14 @@ fn an_upgraded_federation_builds_its_indexes_while_it_goes_on_working() {
         blocks += 1;
     }
     assert!(blocks > 1, "it takes more than one block");
-    all.unaudited(&[]);
-    audit::full(&all.state).unwrap();
+    all.catch_up();
+    let problems = audit::full(&all.state).unwrap_err().problems;
+    assert!(
+        problems
+            .iter()
+            .all(|it| it.contains("digest") || it.contains("proofs")),
+        "{problems:?}"
+    );
     let action = all.signed(
         By::Seed(OPERATOR),
         "site.remove",

@@ -1,6 +1,7 @@
 //! Carries out the steps of a record, and goes back in the tree where a step asks for it.
 
-use dctrl_ledger::{Applied, BlockInput, ChangeSet, MemoryState, StateRead, admit, apply};
+use dctrl_ledger::{Applied, BlockInput, ChangeSet, MemoryState, StateRead, admit, apply, query};
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{Genesis, Receipt, SignedAction};
 use prost::Message;
 use ring::digest::{Context, SHA256};
@@ -71,6 +72,11 @@ impl Player {
         if step.is_admission {
             return self.admit(step.time_ms, &signed);
         }
+        let version = if step.height == 0 {
+            0
+        } else {
+            query::meta(&self.state).rules
+        };
         let applied = if step.height == 0 {
             dctrl_ledger::genesis(&Genesis::decode(step.genesis.as_slice()).unwrap()).unwrap()
         } else {
@@ -84,6 +90,9 @@ impl Player {
         self.change(&applied.changes);
         let receipts = applied.receipts.iter().map(stored);
         let roster = applied.next_roster.iter().map(Message::encode_to_vec);
+        // Declared costs are part of the protocol, although few blocks reach a limit.
+        let has_costs = Change::DeclaredCosts.is_in(version);
+        let work = has_costs.then(|| applied.work.to_le_bytes().to_vec());
         let deadline = applied.next_deadline_ms.map(|ms| ms.to_le_bytes().to_vec());
         Played {
             hash: hash(&[
@@ -91,7 +100,7 @@ impl Player {
                 &applied.outputs,
                 &receipts.collect::<Vec<_>>(),
                 &roster.collect::<Vec<_>>(),
-                deadline.as_slice(),
+                &Vec::from_iter(deadline.into_iter().chain(work)),
             ]),
             receipts: applied.receipts.clone(),
             applied: Some(applied),

@@ -136,7 +136,7 @@ fn a_member_makes_fifty_bookings_a_day_and_a_tool_holds_those_of_five_days() {
 
 #[test]
 fn the_passes_of_a_large_club_follow_its_changes_over_several_blocks() {
-    const MEMBERS: usize = 1500;
+    const MEMBERS: usize = 2100;
     const TRAINED: usize = 800;
     let mut shop = Shop::new();
     shop.add_members(MEMBERS);

@@ -24,6 +24,8 @@ impl Action for MembershipSetMany {
     /// That of the first membership.
     type Plan = Plan;
 
+    const COST: u64 = 2_500;
+
     // It stops by itself where a block would stop as many single actions.
     const ORDINARY_BYTES_MAX: usize = ACTION_BYTES_MAX;
 

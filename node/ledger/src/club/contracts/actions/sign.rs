@@ -68,6 +68,8 @@ pub(super) fn proposed(contract: &Contract, number: u32) -> Result<&ContractVers
 impl Action for ContractSign {
     type Plan = (Contract, ContractVersion);
 
+    const COST: u64 = 100;
+
     fn check(&self) -> Result<(), Refusal> {
         ids::id("contract_id", &self.contract_id)?;
         ids::bytes32("digest", &self.digest)

@@ -27,6 +27,8 @@ const STEP_MS: usize = 15 * 60_000;
 impl Action for DoorUnlock {
     type Plan = (Door, MemberId);
 
+    const COST: u64 = 200;
+
     fn check(&self) -> Result<(), Refusal> {
         ids::id("machine_id", &self.machine_id)?;
         ensure(self.hours <= UNLOCKED_HOURS_MAX, || {

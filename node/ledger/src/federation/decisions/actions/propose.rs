@@ -14,6 +14,8 @@ use crate::federation::decisions::open::{self, recovers};
 impl Action for DecisionPropose {
     type Plan = OpenDecision;
 
+    const COST: u64 = 200;
+
     fn check(&self) -> Result<(), Refusal> {
         let decision = self
             .decision

@@ -18,6 +18,8 @@ const SITES_MAX: usize = 16;
 impl Action for PartnerOpen {
     type Plan = Partner;
 
+    const COST: u64 = 200;
+
     fn check(&self) -> Result<(), Refusal> {
         ids::id("partner_id", &self.partner_id)?;
         ids::id("site_id", &self.site_id)

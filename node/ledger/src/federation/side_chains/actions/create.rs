@@ -17,6 +17,8 @@ use crate::identity::{nodes, responsibility};
 impl Action for ChainsCreate {
     type Plan = SideChain;
 
+    const COST: u64 = 20_000;
+
     fn check(&self) -> Result<(), Refusal> {
         ids::id("name", &self.name)?;
         ids::id("site_id", &self.site_id)?;

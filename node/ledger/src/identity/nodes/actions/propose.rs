@@ -15,6 +15,8 @@ use crate::identity::persons::holders;
 impl Action for NodePropose {
     type Plan = NodeChange;
 
+    const COST: u64 = 200;
+
     fn check(&self) -> Result<(), Refusal> {
         let change = self
             .change

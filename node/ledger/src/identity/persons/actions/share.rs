@@ -15,6 +15,8 @@ impl Action for PersonShare {
     /// The signer's name.
     type Plan = String;
 
+    const COST: u64 = 1_000;
+
     fn check(&self) -> Result<(), Refusal> {
         ensure(self.shares.len() <= SHARES_MAX, || {
             invalid("shares", reason!("person.shares", max = SHARES_MAX))

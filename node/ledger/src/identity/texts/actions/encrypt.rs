@@ -58,6 +58,8 @@ impl Action for TextEncrypt {
     /// The signer's name.
     type Plan = String;
 
+    const COST: u64 = 500;
+
     fn check(&self) -> Result<(), Refusal> {
         ensure(self.rows.len() <= ROWS_MAX, || {
             invalid("rows", reason!("text.rows", max = ROWS_MAX))

@@ -15,6 +15,8 @@ impl Action for TextKeyShare {
     /// The signer's name.
     type Plan = String;
 
+    const COST: u64 = 500;
+
     fn check(&self) -> Result<(), Refusal> {
         ensure(self.shares.len() <= SHARES_MAX, || {
             invalid("shares", reason!("text_key.shares", max = SHARES_MAX))

@@ -15,6 +15,8 @@ use crate::jobs::executors;
 impl Action for MailTake {
     type Plan = String;
 
+    const COST: u64 = 200;
+
     fn check(&self) -> Result<(), Refusal> {
         ensure(self.mail_ids.len() <= TAKEN_MAX, || {
             invalid("mail_ids", reason!("mail.count", max = TAKEN_MAX))

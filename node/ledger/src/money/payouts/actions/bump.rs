@@ -12,6 +12,8 @@ use crate::money::payouts;
 impl Action for PayoutBump {
     type Plan = (Payout, PayoutVersion);
 
+    const COST: u64 = 4_000;
+
     fn check(&self) -> Result<(), Refusal> {
         ids::id("payout_id", &self.payout_id)
     }

@@ -26,6 +26,8 @@ type Inward = fn(&View<'_>, [u8; 2]) -> Result<PayoutVersion, Refusal>;
 impl Action for PayoutPropose {
     type Plan = Proposed;
 
+    const COST: u64 = 4_000;
+
     fn check(&self) -> Result<(), Refusal> {
         ids::text("purpose", &self.purpose)
     }
