@@ -126,7 +126,8 @@ fn record(contract: Contract) -> RecordEvent {
 }
 
 pub(crate) fn find(state: &dyn StateRead, id: &str) -> Option<Contract> {
-    tables::read(state, &keys::contract(id))
+    // A contract can be far larger than a declared cost covers.
+    tables::read_listed(state, &keys::contract(id))
 }
 
 /// Loads the contracts listed under an index prefix.

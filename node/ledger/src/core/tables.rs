@@ -17,7 +17,7 @@ pub(crate) fn read<M: Message + Default>(state: &dyn StateRead, key: &[u8]) -> O
     state.get(key).map(|value| decode(key, &value))
 }
 
-/// The message at a key that a scan has led to. It costs as much as a scanned row.
+/// The message at a key that a scan has led to, or one that can be very large. It costs as much as a scanned row.
 pub(crate) fn read_listed<M: Message + Default>(state: &dyn StateRead, key: &[u8]) -> Option<M> {
     state.get_listed(key).map(|value| decode(key, &value))
 }

@@ -233,6 +233,11 @@ pub(crate) fn has_key_ended(state: &dyn StateRead, member: &Member, key: &[u8]) 
     match find(state, KEY, &hex::encode(key)) {
         Some(grant) => grant.renewed(state, KEY).is_none(),
         // Older versions did not record which of the staff had issued a key.
-        None => found.origin() == KeyOrigin::Staff,
+        None if found.origin() == KeyOrigin::Staff => {
+            // Protocol version 3 counts this read towards the action's cost.
+            tables::meta(state);
+            true
+        }
+        None => false,
     }
 }

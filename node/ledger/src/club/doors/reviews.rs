@@ -104,6 +104,8 @@ fn review_member(scope: &mut Scope<'_>, member_id: &MemberId) {
 fn review_fob(scope: &mut Scope<'_>, id: &str) {
     let fob_id = hex::decode(id).expect("a fob's id was written in hexadecimal");
     for at in doors::all(scope) {
+        // The fob, its owner and their rights are looked up for each door.
+        scope.meter().declare(10);
         update_entry(scope, &at, &fob_id);
     }
 }

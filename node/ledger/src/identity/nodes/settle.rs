@@ -151,13 +151,11 @@ pub(super) fn settle(scope: &mut Scope<'_>) {
         let promoted = standbys::promoted(&scope.view(), &draft.nodes);
         if !promoted.is_empty() {
             let nodes = standbys::promote(&draft.nodes, &promoted);
-            draft.make(
-                nodes,
-                RosterChange {
-                    promoted,
-                    ..RosterChange::default()
-                },
-            );
+            let change = RosterChange {
+                promoted,
+                ..RosterChange::default()
+            };
+            draft.make(nodes, change);
         }
     }
     if let Some(upgrade) = upgrade {

@@ -19,7 +19,8 @@ use crate::money::payouts::{keys, records};
 /// # Errors
 /// NOTFOUND.
 pub(crate) fn find(state: &dyn StateRead, id: &str) -> Result<Payout, Refusal> {
-    tables::read(state, &keys::payout(id))
+    // A payout can be far larger than a declared cost covers.
+    tables::read_listed(state, &keys::payout(id))
         .ok_or_else(|| not_found(reason!("payout.id/unknown", id)))
 }
 
