@@ -62,6 +62,24 @@ fn many_doors_of_a_large_club_get_their_lists_over_several_blocks() {
 }
 
 #[test]
+fn the_cost_of_reviewing_a_fob_covers_many_doors() {
+    let mut all = hall(NEWEST);
+    let doors = Vec::from_iter((0..60).map(|number| format!("door-{number}")));
+    let machines = (100..)
+        .zip(&doors)
+        .map(|(seed, id)| machine(id, seed, "hall"));
+    all.does_all(OPERATOR, "machine.set", machines);
+    let set =
+        |id| json!({"machine_id": id, "name": "Door", "roles": ["treasurer"], "offline_hours": 24});
+    all.does_all(OPERATOR, "door.set", doors.iter().map(set));
+    all.catch_up();
+    // The fob opens none of them, so no written row pays for the reads.
+    members_with_fobs(&mut all, 1);
+    all.catch_up();
+    assert_eq!(listed(&all, "door-0"), 0);
+}
+
+#[test]
 fn many_members_who_lose_their_role_leave_a_doors_list_over_several_blocks() {
     for version in [OLDEST, NEWEST] {
         take_the_role_from_many_members(version);

@@ -72,6 +72,23 @@ fn a_tool_accepts_sixteen_trainings() {
 }
 
 #[test]
+fn the_cost_of_a_pass_covers_the_trainings_of_many_tools() {
+    let mut shop = Shop::new();
+    let course = |number| json!({"site_id": "hall", "name": format!("Course {number}")});
+    let courses = (0..15).map(|number| shop.all.makes(OPERATOR, "training.set", course(number)));
+    let courses = Vec::from_iter(courses);
+    for number in 0..40 {
+        let saw = settings(json!({"name": format!("Saw {number}")}), json!({}));
+        let tool_id = shop.all.makes(OPERATOR, "tool.set", saw);
+        let accept = |id| json!({"tool_id": tool_id, "training_id": id});
+        shop.does_all(OPERATOR, "tool.accept", courses.iter().map(accept));
+    }
+    shop.does(OPERATOR, "training.withdraw", json!({"member_id": "bob"}));
+    shop.all.catch_up();
+    assert_eq!(shop.rows("tool-pass/"), 0);
+}
+
+#[test]
 fn a_training_has_fifty_trainers_and_maintainers() {
     let mut shop = Shop::new();
     shop.add_members(50);
