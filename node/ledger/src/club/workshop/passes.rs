@@ -137,6 +137,9 @@ fn worked_out(
 }
 
 fn update(scope: &mut Scope<'_>, site_id: &SiteId, tools: &[Tool], id: &MemberId) {
+    // It reads the member's qualifications for each tool, and mostly finds that nothing has changed.
+    let reads: usize = tools.iter().map(|it| 1 + it.training_ids.len()).sum();
+    scope.meter().declare(2 * reads as u64);
     let key = key(site_id, id);
     // Each training that a tool accepts is looked up, with the member's roles at its club.
     let trainings: usize = tools.iter().map(|tool| tool.training_ids.len()).sum();

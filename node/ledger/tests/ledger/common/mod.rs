@@ -6,19 +6,20 @@ pub(crate) mod certified;
 pub(crate) mod genesis;
 pub(crate) mod nodes;
 pub(crate) mod payouts;
+mod stored;
 pub(crate) mod tape;
 
 use std::sync::OnceLock;
 
 use dctrl_ledger::{Admitted, Applied, BlockInput, MemoryState, admit, apply, audit, query};
 use dctrl_proto::action::{Payload, body, encoded_body, signing_bytes};
-use dctrl_proto::order::{NO_RECEIPT, receipt_hash};
-use dctrl_proto::protocol_version::{NEWEST, approval};
+use dctrl_proto::order::receipt_hash;
+use dctrl_proto::protocol_version::approval;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     BusBody, ChainObserve, MachineAccept, MachineHeartbeat, MachineReceipt, Member, MemberId,
     MemberSet, NodeUpgrade, Order, Outcome, Outpoint, PaymentObserve, PaymentView, Receipt,
-    Recovery, Refusal, Sats, SignedAction, TimeTick, Vend, VendQuote, VendState,
+    Refusal, Sats, SignedAction, TimeTick, Vend, VendQuote, VendState,
 };
 use prost::Message;
 use ring::signature::{Ed25519KeyPair, KeyPair};
@@ -92,45 +93,6 @@ impl Federation {
         };
         federation.heartbeat(true);
         federation
-    }
-
-    /// A federation that goes on from a stored state.
-    pub(crate) fn from_state(state: MemoryState) -> Self {
-        let meta = query::meta(&state);
-        let last_receipt = query::machine(&state, &"m1".into())
-            .unwrap_or_default()
-            .last_receipt_hash;
-        Self {
-            state,
-            cluster: meta.cluster.try_into().unwrap(),
-            height: meta.height,
-            now_ms: meta.time_ms,
-            is_audited: true,
-            last: None,
-            emitted: Vec::new(),
-            receipt_hash: last_receipt.try_into().unwrap_or(NO_RECEIPT),
-            log: Vec::new(),
-            requests: 1 << 64,
-            tape: tape::Tape::default(),
-        }
-    }
-
-    /// The federation with this name in `tests/released/old-states`, before its switch block.
-    pub(crate) fn old(name: &str) -> Self {
-        Self::from_state(crate::released::states::OLD.named(name))
-    }
-
-    /// The same after a switch to the newest version, and one more block.
-    pub(crate) fn switched(name: &str) -> Self {
-        let mut all = Self::old(name);
-        all.switch_to(NEWEST, None);
-        all.block(&[]);
-        all
-    }
-
-    pub(crate) fn switch_to(&mut self, version: u32, recovery: Option<&Recovery>) -> Applied {
-        let transactions = dctrl_ledger::switch::transactions(version, recovery);
-        self.raw_block(&Vec::from_iter(transactions.iter().map(Vec::as_slice)))
     }
 
     pub(crate) fn action<P: Payload>(&mut self, seed: u8, payload: &P) -> SignedAction {

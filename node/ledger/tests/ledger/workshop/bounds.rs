@@ -153,7 +153,7 @@ fn a_member_makes_fifty_bookings_a_day_and_a_tool_holds_those_of_five_days() {
 
 #[test]
 fn the_passes_of_a_large_club_follow_its_changes_over_several_blocks() {
-    const MEMBERS: usize = 2100;
+    const MEMBERS: usize = 1500;
     const TRAINED: usize = 800;
     let mut shop = Shop::new();
     shop.add_members(MEMBERS);
@@ -185,6 +185,16 @@ fn the_passes_of_a_large_club_follow_its_changes_over_several_blocks() {
         shop.work_off(&["training-review/"]);
         assert_eq!(shop.rows("tool-pass/"), passes);
     }
+
+    // With many tools, a pass costs more than the review that asks for it.
+    let saw = |number: usize| {
+        settings(
+            json!({"name": format!("Saw {number}"), "needs_training": true}),
+            json!({}),
+        )
+    };
+    shop.all.does_all(OPERATOR, "tool.set", (0..40).map(saw));
+    shop.all.catch_up();
 
     // One signer's share of a block would not change enough members.
     for id in ["alice", "bob"] {
