@@ -141,9 +141,6 @@ fn update(scope: &mut Scope<'_>, site_id: &SiteId, tools: &[Tool], id: &MemberId
     let reads: usize = tools.iter().map(|it| 1 + it.training_ids.len()).sum();
     scope.meter().declare(2 * reads as u64);
     let key = key(site_id, id);
-    // Each training that a tool accepts is looked up, with the member's roles at its club.
-    let trainings: usize = tools.iter().map(|tool| tool.training_ids.len()).sum();
-    scope.meter().declare(2 * trainings as u64);
     match (
         worked_out(scope, site_id, tools, id),
         tables::read(scope, &key),
