@@ -227,15 +227,7 @@ impl Node {
         let machines = self.machines(&zap)?;
         let number = roster.lock().unwrap_or_else(PoisonError::into_inner).number;
         let network = self.network(&zap, number)?;
-        let rpc_handler = RpcHandler::new(
-            self.store.clone(),
-            admission.clone(),
-            progress.clone(),
-            zap.allowed().clone(),
-            hosting::pieces(shelf.clone()),
-            self.chains.clone(),
-        );
-        let bus = Arc::new(self.start_bus(&zap, rpc_handler)?);
+        let bus = Arc::new(self.start_bus(&zap, &admission, &progress, &shelf)?);
         let mut bus_workers = on_bus::start(
             &self.config,
             &self.membership,
@@ -245,11 +237,8 @@ impl Node {
         )?;
         let handle = engine.handle();
         let renewal = self.renewal(handle.clone());
-        let waits = self
-            .store
-            .snapshot()
-            .needs_switch()
-            .map_err(BootError::from)?;
+        let waits = self.store.snapshot().needs_switch();
+        let waits = waits.map_err(BootError::from)?;
         let engine = if waits {
             let why = "this node waits for the other servers to be upgraded; ask another one";
             admission.close("node.migrating", why);
@@ -395,7 +384,21 @@ impl Node {
             .map_or_else(|| hex::encode(&key[..4]), |own| own.name().to_owned())
     }
 
-    fn start_bus(&self, zap: &Zap, rpc_handler: RpcHandler) -> Result<Bus, RunError> {
+    fn start_bus(
+        &self,
+        zap: &Zap,
+        admission: &Admission,
+        progress: &watch::Receiver<Progress>,
+        shelf: &Shelf,
+    ) -> Result<Bus, RunError> {
+        let rpc_handler = RpcHandler::new(
+            self.store.clone(),
+            admission.clone(),
+            progress.clone(),
+            zap.allowed().clone(),
+            hosting::pieces(shelf.clone()),
+            self.chains.clone(),
+        );
         let config = BusConfig {
             zap: zap.clone(),
             listen: self.config.bus.listen.clone(),

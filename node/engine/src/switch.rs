@@ -120,7 +120,10 @@ pub fn settle(store: &Store, identity: &Identity, instance: u64) -> Result<(), S
             "switched the protocol version"
         );
     }
-    store.keep_base()?;
+    // The node can run without a base, and tries again after the next epoch.
+    if let Err(error) = store.keep_base() {
+        tracing::error!(%error, "the state that audits replay from cannot be saved");
+    }
     drop(fs::remove_dir_all(serve::folder(store)));
     Ok(())
 }
@@ -262,7 +265,9 @@ impl Switch {
                 return Ok(());
             }
             Ok(Outcome::LacksBlocks) => {
-                self.peers.all.entry(source).or_default().lacks_blocks = true;
+                // Meanwhile the others report, and may have them.
+                let peer = self.peers.all.entry(source).or_default();
+                (peer.lacks_blocks, peer.rests_until) = (true, now + REST);
                 return Ok(());
             }
             Ok(Outcome::Done) => {
@@ -348,7 +353,8 @@ impl Switch {
         };
         let report = Report {
             vouchers: self.own.vouchers.clone(),
-            position: self.saved.clone(),
+            // Without a seat, this disk may not know what it has signed, so it counts as absent.
+            position: Some(self.voters.me.and(self.saved.clone()).unwrap_or_default()),
             signatures: (self.conclusion.as_ref()).map_or(Vec::new(), |it| it.signatures.clone()),
             ..serve::report(&self.store, proof)?
         };
@@ -357,7 +363,7 @@ impl Switch {
         if !self.reported.as_ref().is_some_and(is_fresh) {
             messages.extend(to.iter().map(|key| {
                 let known = self.peers.all.get(key).map(|it| it.report.roster_number);
-                let known = known.unwrap_or(u64::MAX);
+                let known = known.unwrap_or(0);
                 (*key, serve::addressed(&report, &self.peers.steps, known))
             }));
             self.reported = Some((report, now));
@@ -383,8 +389,9 @@ impl Switch {
                 "It waits for a quorum to sign the switch to version {} after block {}",
                 decided.version, decided.height
             ),
-            _ if missing > 0 && self.voters.me.is_none() => {
-                format!("It has no vote, and waits for {absent} to start this release")
+            _ if self.voters.me.is_none() => {
+                "It has no vote on this disk, and waits for the other nodes to start this release"
+                    .into()
             }
             _ if missing > 0 => {
                 format!(

@@ -1,13 +1,16 @@
 //! Keeps the data of a retired protocol version aside, as it was before the switch.
 
-use std::path::PathBuf;
+use std::{
+    fs::{self, File},
+    path::PathBuf,
+};
 
 use anyhow::Context as _;
 use dctrl_proto::protocol_version::NEWEST;
 use dctrl_settings::Config;
 use dctrl_store::{Store, StoreError};
 
-/// A second name of that backup, which it gets once it is complete.
+/// The name that the backup gets once it is complete.
 fn file(config: &Config) -> PathBuf {
     crate::undo_folder(config).join(format!("before-version-{NEWEST}.backup"))
 }
@@ -22,7 +25,8 @@ pub fn needs_backup(config: &Config, store: &Store) -> Result<bool, StoreError> 
 pub fn back_up(config: &Config) -> anyhow::Result<()> {
     let saved = crate::backup::for_undoing(config)
         .context("the data has to be backed up before it is migrated; nothing has changed")?;
-    std::fs::hard_link(saved, file(config))?;
+    fs::rename(saved, file(config))?;
+    File::open(crate::undo_folder(config))?.sync_all()?;
     tracing::info!(file = %file(config).display(), "backed up the data before the switch");
     Ok(())
 }

@@ -1,12 +1,20 @@
 //! Brings a copy to a node's base, if the blocks before that cannot be executed any more.
 
+use std::time::Duration;
+
 use anyhow::{Context as _, ensure};
 use dctrl_consensus::Certificate;
 use dctrl_proto::v1::{GetBlocksRequest, GetStateRequest};
 use dctrl_store::{StateDraft, Store, TransferError};
-use tokio::runtime::Handle;
+use tokio::{
+    runtime::Handle,
+    time::{Instant, timeout_at},
+};
 
 use super::mirror::{Client, TIMEOUT};
+
+/// A base has to come at about 400 kbit/s or more.
+const TIME_PER_BYTE: Duration = Duration::from_micros(20);
 
 /// Copies the blocks up to the base at `height`, checked by their certificates, and then its state.
 /// It blocks. Returns the node's fault, and fails only if this computer's disk does.
@@ -56,10 +64,14 @@ fn transfer(store: &Store, mut node: Client, height: u64) -> anyhow::Result<()> 
     let mut draft = StateDraft::create(&path, &last.header)?;
     let parts = runtime.block_on(node.get_state(GetStateRequest { base: true }))?;
     let mut parts = parts.into_inner();
+    let mut deadline = Instant::now() + TIMEOUT;
     while let Some(part) = runtime
-        .block_on(async { tokio::time::timeout(TIMEOUT, parts.message()).await })
+        .block_on(async { timeout_at(deadline, parts.message()).await })
         .context("its base did not come in time")??
     {
+        // A node that only trickles runs out of time, and the next one gets its turn.
+        let bytes: usize = part.keys.iter().chain(&part.values).map(Vec::len).sum();
+        deadline += TIME_PER_BYTE * u32::try_from(bytes)?;
         let mut rows = part.keys.iter().zip(&part.values);
         rows.try_for_each(|(key, value)| draft.row(key, value))?;
     }

@@ -36,7 +36,7 @@ impl Snapshot<'_> {
         query::has_genesis(self) && query::genesis(self).rules < OLDEST
     }
 
-    fn is_retired(&self, height: u64) -> bool {
+    pub(crate) fn is_retired(&self, height: u64) -> bool {
         query::has_genesis(self) && query::protocol_version_at(self, height) < OLDEST
     }
 

@@ -14,7 +14,7 @@ use dctrl_ledger::StateDigest;
 
 use crate::error::{StoreError, damaged};
 use crate::export::at;
-use crate::limits::STATE_KEY_BYTES_MAX;
+use crate::limits::{STATE_CHUNK_BYTES, STATE_CHUNKS_MAX, STATE_KEY_BYTES_MAX};
 use crate::manifest::write_entry;
 use crate::snapshot::Snapshot;
 
@@ -120,6 +120,7 @@ fn read_row(reader: &mut impl BufRead) -> io::Result<Option<Row>> {
 /// A [`StateFile`] that is being written. Dropping it removes what there is.
 pub struct StateDraft {
     file: BufWriter<File>,
+    bytes: u64,
     draft: PathBuf,
     path: PathBuf,
 }
@@ -136,6 +137,7 @@ impl StateDraft {
         let file = fs::create_dir_all(path.with_file_name("")).and_then(|()| options.open(&draft));
         let mut new = Self {
             file: BufWriter::new(file.map_err(at(path))?),
+            bytes: 0,
             draft,
             path: path.to_owned(),
         };
@@ -146,8 +148,12 @@ impl StateDraft {
     /// Adds what [`StateFile::part`] has read from another file.
     ///
     /// # Errors
-    /// If the file cannot be written.
+    /// If the file cannot be written, or would be larger than a state that consensus can transfer.
     pub fn append(&mut self, bytes: &[u8]) -> Result<(), StoreError> {
+        self.bytes += bytes.len() as u64;
+        if self.bytes > STATE_CHUNKS_MAX as u64 * STATE_CHUNK_BYTES as u64 {
+            return Err(at(&self.path)(io::ErrorKind::FileTooLarge.into()));
+        }
         self.file.write_all(bytes).map_err(at(&self.path))
     }
 

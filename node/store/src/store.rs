@@ -205,6 +205,11 @@ impl Store {
         columns::STATES[usize::from(self.live().state == columns::STATES[0])]
     }
 
+    /// Shows the state that is being taken over. Only single rows may be read from it.
+    pub(crate) fn other_snapshot(&self) -> Snapshot<'_> {
+        Snapshot::new(self, self.0.db.snapshot(), self.other_state(), 0)
+    }
+
     pub(crate) fn forget_state(&self, changes: &mut WriteBatch, state: &'static str) {
         // Above every key that an entry may have.
         let end = [u8::MAX; STATE_KEY_BYTES_MAX + 1];

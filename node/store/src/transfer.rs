@@ -44,6 +44,8 @@ pub struct Transfer {
     /// The last block that was added, or else the store's last final one.
     last: (u64, Digest),
     final_height: u64,
+    /// The last block ends its epoch and is not final, so no node can have gone further.
+    is_sealed: bool,
     /// The first block to keep, if blocks before it were skipped.
     first_block: Option<u64>,
     /// The last final seal among the added blocks.
@@ -76,6 +78,7 @@ impl Store {
             steps,
             last: (final_height, header.map_or(Digest::ZERO, |it| it.hash())),
             final_height,
+            is_sealed: false,
             first_block: None,
             seal: None,
             ahead: (self.begin(), 0),
@@ -125,6 +128,8 @@ impl Transfer {
             )?;
             self.certify(certificate, &block.next_roster)?;
         }
+        self.require(!self.is_sealed, "the seal before it is not final")?;
+        self.is_sealed = !is_final && header.seals();
         let is_first = self.last.0 == self.store.snapshot().final_height()?;
         if is_final && is_first && height > self.last.0 && (is_pruned || height > self.last.0 + 1) {
             self.first_block = Some(height + u64::from(is_pruned));
@@ -213,6 +218,10 @@ impl Transfer {
         state.check().map_err(|it| self.wrong(it))?;
         self.write_ahead()?;
         stage(&store, state)?;
+        // Consensus could not go on after blocks that it has neither executed nor a certificate for.
+        let is_usable = self.final_height == header.index
+            || store.other_snapshot().is_retired(self.final_height + 1);
+        self.require(is_usable, "the last blocks have no certificates")?;
 
         let (mut batch, height) = (self.rest.0, header.index);
         batch.forget(height + 1..u64::MAX);

@@ -1,5 +1,7 @@
 //! Clients of what nodes have kept: blocks, states and the readings of side chains.
 
+use std::cmp::Reverse;
+
 use dctrl_proto::{
     node_channel::NodeChannel,
     v1::{FinalBlocks, GetBlocksRequest, history_client::HistoryClient},
@@ -71,6 +73,7 @@ pub(crate) async fn fullest(context: &Context) -> Result<(FinalBlocks, History),
             page.base_height > 0,
             page.first_height <= 1,
             page.final_height,
+            Reverse(page.base_height),
         )
     });
     best.ok_or(last)

@@ -2,10 +2,7 @@
 
 use std::time::Duration;
 
-use dctrl_consensus::{
-    BlockHeader, PublicKey, RosterStep,
-    snapshot::{STATE_CHUNK_BYTES_MAX, STATE_CHUNKS_MAX},
-};
+use dctrl_consensus::{BlockHeader, PublicKey, RosterStep};
 use dctrl_proto::v1::FinalBlock;
 use dctrl_store::{StateDraft, StateFile, Store, Transfer, TransferError};
 use prost::Message;
@@ -23,8 +20,6 @@ const SILENCE_MAX: Duration = Duration::from_secs(20);
 /// time in the end, but a peer that only trickles has to let the others have their turn.
 const FIRST_ATTEMPT: Duration = Duration::from_secs(300);
 
-/// As much as a state that consensus transfers may have.
-const STATE_BYTES_MAX: u64 = (STATE_CHUNKS_MAX * STATE_CHUNK_BYTES_MAX) as u64;
 const BLOCK_BYTES_MAX: usize = 1 << 30;
 
 /// What to copy, and from whom.
@@ -143,7 +138,7 @@ impl Job<'_> {
                 let failed = |error| wrong(self.order, error);
                 draft.append(&part.bytes).map_err(failed)?;
                 let offset = offset + part.bytes.len() as u64;
-                if !is_last && offset < STATE_BYTES_MAX {
+                if !is_last {
                     return Ok(self.go_on(Stage::State(draft, offset), deadline));
                 }
                 draft.finish().map_err(failed)?;

@@ -48,8 +48,10 @@ impl Peer {
         now < self.heard + SILENCE_MAX
     }
 
-    pub(super) fn offers(&self, header: &BlockHeader) -> bool {
-        self.offers.iter().any(|it| it.header == *header)
+    /// The height of its last final block, by its own word. A restored voter must not go on alone
+    /// because it cannot check that yet.
+    pub(super) fn claimed_height(&self) -> u64 {
+        Certificate::decode(&self.report.last_final).map_or(0, |it| it.header.index)
     }
 }
 

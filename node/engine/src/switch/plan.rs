@@ -1,6 +1,6 @@
 //! Which state a waiting node copies next, and which blocks it would switch after.
 
-use std::time::Duration;
+use std::{cmp::Reverse, time::Duration};
 
 use dctrl_consensus::{BlockHeader, Digest};
 use dctrl_proto::protocol_version::NEWEST;
@@ -87,10 +87,10 @@ impl Switch {
         })
     }
 
-    /// The highest state that is worth copying, from the peer that has failed least.
+    /// The best state to copy, from a peer that has the blocks before it and has failed least.
     pub(super) fn next_order(&self, now: Duration) -> Result<Option<Order>, StoreError> {
         let present = || self.peers.all.iter().filter(|(_, it)| it.is_there(now));
-        let mut orders = Vec::new();
+        let (mut orders, mut may_skip) = (Vec::new(), true);
         for (source, peer) in present().filter(|(_, it)| now >= it.rests_until) {
             // The decision proves its block, even if the vouchers have not arrived here.
             let decided = self.agreement.decided().into_iter().flat_map(|choice| {
@@ -105,10 +105,17 @@ impl Switch {
                 let Some(adopts) = self.wants(&block, peer)? else {
                     continue;
                 };
-                let target = block.proof.header;
-                let mut holders = present().filter(|(_, it)| it.offers(&target));
-                let may_skip = holders.all(|(_, it)| it.lacks_blocks || it.failures > 0);
-                let rank = (peer.failures, peer.lacks_blocks);
+                let (target, height) = (block.proof.header.clone(), block.proof.header.index);
+                // Of the bases, the lowest leaves the most to replay.
+                let is_base = block.is_final && peer.report.position.is_none();
+                let worth = if is_base { u64::MAX - height } else { height };
+                let rank = (
+                    !peer.lacks_blocks,
+                    worth,
+                    block.is_final,
+                    Reverse(peer.failures),
+                );
+                may_skip &= peer.lacks_blocks || peer.failures > 0;
                 let order = Order {
                     source: *source,
                     adopts,
@@ -116,13 +123,10 @@ impl Switch {
                     failures: peer.failures,
                     target,
                 };
-                orders.push((
-                    (order.target.index, block.is_final, std::cmp::Reverse(rank)),
-                    order,
-                ));
+                orders.push((rank, order));
             }
         }
         let best = orders.into_iter().max_by_key(|(rank, _)| *rank);
-        Ok(best.map(|(_, order)| order))
+        Ok(best.map(|(_, order)| Order { may_skip, ..order }))
     }
 }

@@ -3,17 +3,19 @@
 mod history;
 mod world;
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, time::Duration};
 
-use dctrl_consensus::BlockHeader;
+use dctrl_consensus::{BlockHeader, PublicKey};
 use dctrl_ledger::query;
 use dctrl_proto::protocol_version::NEWEST;
 use fastrand::Rng;
 
 use self::{
-    history::{HEIGHT, History, NEW_ROSTER, SEAL},
+    history::{HEIGHT, History, NEW_ROSTER, SEAL, identity},
     world::{Node, Parts, World},
 };
+
+use super::{Body, Switch};
 
 fn last_header(node: &Node) -> BlockHeader {
     let snapshot = node.store().snapshot();
@@ -209,4 +211,45 @@ fn a_node_keeps_its_old_blocks_if_any_peer_has_the_ones_that_it_lacks() {
         assert_eq!(last_header(&world.nodes[3]), last_header(&world.nodes[0]));
         world.nodes[3].assert_sound(&history);
     }
+}
+
+#[test]
+fn a_late_node_takes_no_blocks_of_the_new_version_without_their_certificates() {
+    let history = History::new(4, u64::MAX, false);
+    for first in [NEW_ROSTER, HEIGHT + 1] {
+        let mut world = world(&history, &[(8, 8), (8, 8), (8, 8), (1, 1)]);
+        world.nodes[3].is_absent = true;
+        world.finish("three");
+        world.nodes[0].lies = Some(Parts::UnsignedFrom(first));
+        for (node, is_absent) in [(1, true), (2, true), (3, false)] {
+            world.nodes[node].is_absent = is_absent;
+        }
+        world.run_for(40);
+        assert_eq!(last_header(&world.nodes[3]).index, 1);
+        (world.nodes[1].is_absent, world.nodes[2].is_absent) = (false, false);
+        world.finish("the late one");
+        assert_switched(&mut world, &history, HEIGHT, "late");
+    }
+}
+
+#[test]
+fn a_voter_on_another_disk_counts_as_absent_and_knows_who_is_ahead_of_it() {
+    let history = History::new(4, u64::MAX, false);
+    let nodes = [(0, 1), (1, 8)].map(|(node, height)| Node::new(node, &history, height, height));
+    let open = |node: usize, instance| Switch::open(nodes[node].store(), &identity(node), instance);
+    let (mut restored, mut other) = (open(0, 7).unwrap(), open(1, 0).unwrap());
+    let keys = [0, 1].map(|node| PublicKey(identity(node).public_key()));
+    let now = Duration::ZERO;
+    for (_, message) in restored.step(now, &keys[1..]).unwrap() {
+        other.receive(now, keys[0], message).unwrap();
+    }
+    assert!(other.waits_for(now).ends_with("alpha, charlie, delta"));
+    // Without the change of roster in between, the last certificate cannot be checked.
+    for (_, mut message) in other.step(now, &keys[..1]).unwrap() {
+        if let Body::Report(report) = &mut message {
+            report.steps.clear();
+        }
+        restored.receive(now, keys[1], message).unwrap();
+    }
+    assert_eq!(restored.peers.all[&keys[1]].claimed_height(), 8);
 }

@@ -113,8 +113,9 @@ impl Waiting {
             }
             for (from, message) in messages {
                 switch.receive(begun.elapsed(), from, message)?;
-                let final_height = switch.peers.all.get(&from).map_or(0, |it| it.final_height);
-                self.heard(summary, from, final_height);
+                if let Some(peer) = switch.peers.all.get(&from) {
+                    self.heard(summary, from, peer.claimed_height());
+                }
             }
             for (to, message) in switch.step(begun.elapsed(), &keys)? {
                 outlet.send(To::One(to), &message.frame());

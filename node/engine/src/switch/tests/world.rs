@@ -3,9 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use dctrl_consensus::{Ed25519Signer, PublicKey};
+use dctrl_consensus::{Certificate, Ed25519Signer, PublicKey};
+use dctrl_proto::v1::FinalBlock;
 use dctrl_store::{Options, Store};
 use fastrand::Rng;
+use prost::Message;
 use tempfile::TempDir;
 
 use super::history::{History, identity};
@@ -20,6 +22,8 @@ pub(super) enum Parts {
     Honest,
     Withheld,
     Damaged,
+    /// It leaves out the signatures of the blocks from this height on.
+    UnsignedFrom(u64),
 }
 
 pub(super) struct Node {
@@ -172,6 +176,19 @@ impl World {
                 let at = self.random.usize(..part.bytes.len());
                 part.bytes[at] ^= 1;
             }
+            (Body::Part(part), Some(Parts::UnsignedFrom(first)))
+                if part.request.first_block > 0 =>
+            {
+                let (mut stream, mut changed) = (&part.bytes[..], Vec::new());
+                while let Ok(mut block) = FinalBlock::decode_length_delimited(&mut stream) {
+                    let header = Certificate::decode(&block.certificate).unwrap().header;
+                    if header.index >= first {
+                        block.certificate = Certificate::unsigned(header).encode();
+                    }
+                    changed.extend(block.encode_length_delimited_to_vec());
+                }
+                part.bytes = changed;
+            }
             (Body::Report(report), None) => {
                 let signed = self.signed.entry(from).or_default();
                 signed.extend(report.signatures.iter().map(|it| it.header_hash.clone()));
@@ -182,7 +199,7 @@ impl World {
         for at in (0..self.nodes.len()).filter(|at| key(self.nodes[*at].number) == to) {
             // Each of a liar's two faces turns to another node every few seconds.
             let turn = usize::try_from(self.now.as_secs() / 4).unwrap();
-            let is_hidden = self.nodes[from].lies.is_some() && (from + at + turn) % 2 == 0;
+            let is_hidden = self.nodes[from].lies.is_some() && (from + at + turn).is_multiple_of(2);
             if !is_hidden && self.random.u8(..10) > 0 {
                 let arrives = self.now + TICK * self.random.u32(0..3);
                 self.flying.push((arrives, from, at, frame.clone()));
