@@ -61,8 +61,13 @@ fn a_member_reserves_an_asset_five_times() {
 #[test]
 fn eight_side_chains_run_at_once() {
     let chain = |number| json!({"name": format!("c{number}"), "site_id": "hall", "port_offset": 6 + number});
+    // One signer's share of a block does not pay for all of them.
+    let mut all = two_sites();
+    for number in 0..8 {
+        all.does(OPERATOR, "chains.create", chain(number));
+    }
     assert_eq!(
-        fill(&mut two_sites(), OPERATOR, "chains.create", 8, chain),
+        all.says(OPERATOR, "chains.create", &chain(8)),
         "chain.count"
     );
 }

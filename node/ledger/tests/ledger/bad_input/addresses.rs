@@ -92,7 +92,9 @@ fn no_payout_or_refund_goes_to_a_bad_address() {
             actions.push(federation.action(ALICE, &refund));
             actions.push(federation.action(OPERATOR, &allow));
         }
-        for refusal in refusals(&mut federation, &actions) {
+        // One signer's share of a block does not pay for all the payouts.
+        let blocks = actions.chunks(30);
+        for refusal in blocks.flat_map(|block| refusals(&mut federation, block)) {
             assert!(refusal.rule.ends_with(".address"), "{refusal}");
         }
     }
