@@ -5,9 +5,7 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
-use dctrl_consensus::{
-    BlockHeader, Certificate, Digest, NodeIndex, PublicKey, RosterChain, RosterStep,
-};
+use dctrl_consensus::{Certificate, Digest, NodeIndex, PublicKey, RosterChain, RosterStep};
 
 use super::{
     voters::{Statement, Voters},
