@@ -141,10 +141,10 @@ fn without_the_setting_api_readers_nothing_is_decrypted_for_a_stranger() {
     federation.restart_node(0);
     federation
         .operator()
-        .wait_for("--json facts message.", "between-us");
+        .wait_for("--json records message.", "between-us");
     let shown = federation
         .user("stranger")
-        .cli("--json facts message.")
+        .cli("--json records message.")
         .to_string();
     assert!(
         shown.contains("operator") && !shown.contains("between-us"),

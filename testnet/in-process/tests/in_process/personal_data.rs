@@ -215,19 +215,16 @@ fn a_member_gets_a_copy_of_her_data_and_erasure_reaches_all_of_it() {
 #[test]
 fn a_new_club_encrypts_what_was_stored_in_clear_and_contracts_can_still_be_verified() {
     let federation = start_without_club();
-    let (operator, alice) = (federation.operator(), federation.user("alice"));
-    let key = hex::encode(alice.identity().public_key());
-    let member = json!({"id": "alice", "name": "Alice Realname", "key": key, "roles": ["member"], "status": "Active"});
-    in_clear(&operator, "member.set", &json!({"member": member}));
-    let cash = json!({"member_id": "alice", "sats": 700, "reason": "for her medicine"});
+    let ((dora, member_id), operator) = (join(&federation), federation.operator());
+    let cash = json!({"member_id": member_id, "sats": 700, "reason": "for her medicine"});
     in_clear(&operator, "tab.cash", &cash);
     let message = json!({"site_id": "alpha", "text": "I am in hospital"});
-    in_clear(&alice, "message.post", &message);
-    add_task_in_clear(&alice);
-    let proposal = |title: &str| json!({"terms": {"kind": "Hosting", "site_id": "alpha", "title": title, "member_id": "alice", "price": {"sats": 1}, "notice_days": 30}});
+    in_clear(&dora, "message.post", &message);
+    add_task_in_clear(&dora);
+    let proposal = |title: &str| json!({"terms": {"kind": "Hosting", "site_id": "alpha", "title": title, "member_id": member_id, "price": {"sats": 1}, "notice_days": 30}});
     let sign = |id: String| {
-        let digest = alice.json(&format!("contracts show {id}"))["versions"][0]["digest"].take();
-        for party in [&operator, &alice] {
+        let digest = dora.json(&format!("contracts show {id}"))["versions"][0]["digest"].take();
+        for party in [&operator, &dora] {
             party.cli(&format!("contracts sign {id} {}", digest.as_str().unwrap()));
         }
         id
@@ -257,13 +254,13 @@ fn a_new_club_encrypts_what_was_stored_in_clear_and_contracts_can_still_be_verif
             .find(|word| seen.contains(**word))
             .map_or(Ok(()), |word| Err(format!("{word} in {seen}")))
     });
-    let copy = alice.json("members data").to_string();
+    let copy = dora.json("members data").to_string();
     assert!(words.iter().all(|word| copy.contains(word)), "{copy}");
     let new = proposal("A shelf for her crutches");
     let new = sign(operator.create(&format!("submit contract.propose '{new}'")));
     for (id, title) in [(old, "wheelchair"), (new, "crutches")] {
-        alice.cli(&format!("contracts export {id} ./contract.json"));
-        let verified = alice.cli("contracts verify ./contract.json");
+        dora.cli(&format!("contracts export {id} ./contract.json"));
+        let verified = dora.cli("contracts verify ./contract.json");
         verified.assert_prints(title);
         verified.assert_prints("that it was agreed");
     }
@@ -316,7 +313,7 @@ fn a_search_reveals_nothing_of_a_text_that_was_copied_into_ones_own() {
 #[test]
 fn a_text_that_gets_no_key_does_not_keep_the_others_in_clear() {
     let federation = start_without_club();
-    let (operator, alice) = (federation.operator(), federation.user("alice"));
+    let ((dora, _), operator) = (join(&federation), federation.operator());
     for number in 0..33 {
         operator.cli(&format!(
             "sites set room-{number} --name Room --parent alpha"
@@ -324,7 +321,7 @@ fn a_text_that_gets_no_key_does_not_keep_the_others_in_clear() {
         let message = json!({"site_id": format!("room-{number}"), "text": "Hello"});
         in_clear(&operator, "message.post", &message);
     }
-    add_task_in_clear(&alice);
+    add_task_in_clear(&dora);
     add_club(&federation);
     wait_until("the task to be encrypted", || {
         let seen = seen_elsewhere(&federation);

@@ -53,7 +53,8 @@ async fn opens_and_goes_on(name: &str, version: u32) -> Result<()> {
     let programs = programs_at(&Programs::find()?, answers.time_ms + 60_000, folder.path())?;
     let mut stored = Stored::open(name, programs.clone(), folder.path())?;
     for (node, then) in stored.checks().into_iter().enumerate() {
-        let data = stored.federation.node_dir(node).join("data");
+        // Vouching for the copy of a sole voter has already added a block.
+        let data = stored::location(name).join(format!("node-{}/data", node + 1));
         is_unchanged(&programs, &data, then).with_context(|| format!("node {node}"))?;
     }
     let has_backup = stored.federation.dir().join(BACKUPS).exists();
