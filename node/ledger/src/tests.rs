@@ -73,6 +73,7 @@ fn step(protocol_version: u32, reads: usize) -> (Result<(), Exceeded>, u64, Vec<
     let nothing = MemoryState::default();
     let meta = LedgerMeta {
         rules: protocol_version,
+        seats: vec![0],
         ..LedgerMeta::default()
     };
     let mut scope = Scope::new(&nothing, Founded::new(Genesis::default()), meta, 1, 0);

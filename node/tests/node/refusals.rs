@@ -185,7 +185,10 @@ fn check_names_every_fault_of_the_genesis() {
     let folder = tempfile::tempdir().unwrap();
     let identity = Identity::generate().unwrap();
     identity.save(&folder.path().join("node.key")).unwrap();
-    let genesis = genesis_of("alpha", &identity);
+    let genesis = Genesis {
+        descriptor: "wsh(".into(),
+        ..genesis_of("alpha", &identity)
+    };
     fs::write(
         folder.path().join("genesis.json"),
         serde_json::to_vec(&genesis).unwrap(),

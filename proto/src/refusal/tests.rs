@@ -9,7 +9,7 @@ static TEXTS: LazyLock<Texts> = LazyLock::new(|| {
     Texts::from([
         ("can.empty", "{can} is empty, says {who}. Write {{{can}}}."),
         ("can.stuck/several", "Stuck: {cans}."),
-        ("can.label", "The label cannot be read: {detail}."),
+        ("tool.name", "The label cannot be read: {detail}."),
         ("part/can", "can {id}"),
     ])
 });
@@ -57,11 +57,11 @@ fn reasons_can_be_listed_inside_a_message_and_follow_it() {
 #[test]
 fn version_4_stores_neither_words_nor_the_error_of_a_library() {
     with_texts(&TEXTS, || {
-        let refused = refusal(reason!("can.label", detail = "bad checksum")).at("label");
+        let refused = refusal(reason!("tool.name", detail = "bad checksum")).at("label");
         assert_eq!(refused.message, "The label cannot be read: bad checksum.");
         let expected = Refusal {
-            reason: "can.label".to_owned(),
-            ..Refusal::field(RefusalCode::Precond, "can.label", "label", "")
+            reason: "tool.name".to_owned(),
+            ..Refusal::field(RefusalCode::Precond, "tool.name", "label", "")
         };
         assert_eq!(refused.stored(4), expected);
         assert_eq!(shown(expected), "The label cannot be read.");

@@ -32,6 +32,7 @@ refusal-facts-cursor = Der Cursor gehört nicht zu diesen Daten. Beginne von vor
 refusal-follow-streams = Auf diesem Knoten sind zu viele Streams offen. Beende einen oder nimm einen anderen Knoten.
 refusal-follow-topic = Ein Thema besteht aus höchstens 64 Buchstaben, Ziffern, Bindestrichen, Unterstrichen und Punkten.
 refusal-follow-topics = Das sind zu viele Themen. Nenne weniger.
+refusal-history-base = Dieser Knoten hat keinen Datenbestand, ab dem sich die Blöcke nachrechnen lassen.
 refusal-history-readers = Andere lesen gerade den Datenbestand dieses Knotens. Versuch es später noch einmal.
 refusal-http-idempotency = Der Idempotency-Key ist leer oder zu lang.
 refusal-http-json = Die Anfrage enthält kein gültiges JSON oder nicht die erwarteten Felder.

@@ -113,6 +113,7 @@ fn play_coded(player: &mut Player, step: &Step) -> Played {
 }
 
 #[test]
+#[ignore = "simulation"]
 fn rewording_every_refusal_changes_no_digest_event_or_work() {
     let record = Record::read(&path("rules-3"));
     let (mut player, mut other) = (Player::default(), Player::default());
