@@ -221,6 +221,9 @@ fn bound_to_us(command: &Command) -> Command {
         Command::new(command.get_program())
     };
     bound.args(command.get_args());
+    if let Some(folder) = command.get_current_dir() {
+        bound.current_dir(folder);
+    }
     for (name, value) in command.get_envs() {
         match value {
             Some(value) => bound.env(name, value),
