@@ -27,6 +27,9 @@ const OTHER: &str = "zz-";
 /// How often each action, each of its error codes and each deadline is compared.
 const SAMPLES: usize = 3;
 
+/// A round of erasures is meant to pass over all personal tables, a limited part in each block.
+const SWEEP: &str = "erasure-deadline/";
+
 type Payload = fn(&str) -> Value;
 
 /// What is done for each member of the other club.
@@ -250,10 +253,15 @@ fn compare(
             upgraded.extend(planted.clone());
             let own = Changed::new(&player.state, &upgraded);
             let [small, large] = others.each_ref().map(|other| measure(step, &own, other));
-            if large.0 > small.0 {
-                grown.insert(format!("{:?}: {} rows, then {}", small.1, small.0, large.0));
+            if small.1.contains(SWEEP) {
+                // Whatever else the block does has to be compared in another one.
+                compared.insert(SWEEP.to_owned());
+            } else {
+                if large.0 > small.0 {
+                    grown.insert(format!("{:?}: {} rows, then {}", small.1, small.0, large.0));
+                }
+                compared.extend(small.1);
             }
-            compared.extend(small.1);
         }
         if is_enough(&grown) {
             break;
