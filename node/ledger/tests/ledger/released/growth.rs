@@ -30,6 +30,16 @@ const SAMPLES: usize = 3;
 /// A round of erasures is meant to pass over all personal tables, a limited part in each block.
 const SWEEP: &str = "erasure-deadline/";
 
+/// These queues fire in the very block that fills them, and are compared with it.
+const AT_ONCE: [&str; 6] = [
+    "custody-handover/",
+    "door-review-fob/",
+    "door-review-member/",
+    "machine-prices/",
+    "tool-review-member/",
+    "tool-review-pass/",
+];
+
 type Payload = fn(&str) -> Value;
 
 /// What is done for each member of the other club.
@@ -306,7 +316,8 @@ fn no_action_and_no_deadline_reads_more_next_to_a_larger_club() {
     assert!(grown.is_empty(), "{grown:#?}");
     let actions = ACTIONS.iter().map(|action| action.name);
     let recorded = DEADLINES.iter().map(|(table, _)| *table);
-    let all = actions.chain(recorded.filter(|table| !RETIRED.contains(table)));
+    let recorded = recorded.filter(|table| !RETIRED.contains(table) && !AT_ONCE.contains(table));
+    let all = actions.chain(recorded);
     let missing: Vec<&str> = all.filter(|name| !compared.contains(*name)).collect();
     assert_eq!(missing, [""; 0], "submit `Samples` for these");
 }
