@@ -75,12 +75,12 @@ pub(super) fn ask(root: &str, paths: &Value, question: &Question<'_>) -> Result<
     ensure!(code.is_none() == (status == 200), "{status}: {said}");
     let text = |name: &str| said[name].as_str().unwrap_or_default();
     Ok(match code {
-        Some(code) => Err(Refusal::field(
-            code,
-            text("rule"),
-            text("field"),
-            text("detail"),
-        )),
+        Some(code) => Err(Refusal {
+            reason: text("reason").to_owned(),
+            arguments: serde_json::from_value::<Option<_>>(said["arguments"].clone())?
+                .unwrap_or_default(),
+            ..Refusal::field(code, text("rule"), text("field"), text("detail"))
+        }),
         None => Ok(vec![said]),
     })
 }
