@@ -125,8 +125,13 @@ impl Needs {
             }
         }
         if !one.paused.is_empty() {
-            let why = recorded_words(&one.paused);
-            add(3, format!("The next invoice of {id} waits. {why}"));
+            add(
+                3,
+                format!(
+                    "The next invoice of {id} waits. {}",
+                    recorded_words(&one.paused)
+                ),
+            );
         }
     }
 
