@@ -55,7 +55,8 @@ pub fn seal(
         .filter_map(|custodian| wrap(&key, custodian))
         .collect();
     if wraps.is_empty() {
-        let message = "No keeper has an unsealed vault yet, so personal data cannot be kept.";
+        let message =
+            "No data custodian has unsealed its vault yet, so personal data cannot be saved.";
         return Err(Refusal::rule(
             RefusalCode::Precond,
             "person.keeper",
