@@ -19,7 +19,7 @@ pub(super) const STANDARD: &[&str] = &[
     "sim::federation::runs_that_once_failed",
     "sim::whole::one_can",
     "system::agent_killed::",
-    "system::fixture::",
+    "system::fixture::one_voter",
     "system::node_lost::",
 ];
 
