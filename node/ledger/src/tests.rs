@@ -1,6 +1,7 @@
 //! Checks that concern all features together.
 
-use dctrl_proto::v1::{Genesis, LedgerMeta};
+use dctrl_proto::v1::{Genesis, KeyLimits, KeyOrigin, LedgerMeta, Member, MemberKey};
+use prost::Message;
 
 use crate::core::budget;
 use crate::core::feature::tables;
@@ -8,7 +9,7 @@ use crate::core::founded::Founded;
 use crate::core::keys::forgotten;
 use crate::core::meter::{Exceeded, Limits};
 use crate::core::scope::Scope;
-use crate::identity::nodes;
+use crate::identity::{grants, nodes};
 use crate::money::{books, vend_records};
 use crate::vending::catalogue;
 use crate::{MemoryState, StateRead, Underdeclared};
@@ -112,4 +113,28 @@ fn reads_beyond_the_declared_cost_and_the_share_of_the_rows_are_reported() {
         needed: 11,
     };
     assert_eq!(step(4, 35), (Ok(()), 16, vec![found]));
+}
+
+#[test]
+fn version_3_counts_two_reads_for_a_key_that_unknown_staff_have_issued() {
+    let meta = LedgerMeta {
+        rules: 3,
+        seats: vec![0],
+        ..LedgerMeta::default()
+    };
+    let mut state = MemoryState::default();
+    state.apply(&[(b"meta".to_vec(), Some(meta.encode_to_vec()))].into());
+    let scope = Scope::new(&state, Founded::new(Genesis::default()), meta, 1, 0);
+    let key = MemberKey {
+        key: vec![7; 32],
+        origin: KeyOrigin::Staff.into(),
+        limits: Some(KeyLimits::default()),
+        ..MemberKey::default()
+    };
+    let member = Member {
+        keys: vec![key],
+        ..Member::default()
+    };
+    assert!(grants::has_key_ended(&scope, &member, &[7; 32]));
+    assert_eq!(scope.work(), 2);
 }

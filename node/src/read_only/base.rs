@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use dctrl_consensus::Certificate;
-use dctrl_proto::v1::{GetBlocksRequest, GetStateRequest};
+use dctrl_proto::v1::{GetBlocksRequest, GetStateRequest, StateRows};
 use dctrl_store::{StateDraft, Store, TransferError};
 use tokio::{
     runtime::Handle,
@@ -64,18 +64,56 @@ fn transfer(store: &Store, mut node: Client, height: u64) -> anyhow::Result<()> 
     let mut draft = StateDraft::create(&path, &last.header)?;
     let parts = runtime.block_on(node.get_state(GetStateRequest { base: true }))?;
     let mut parts = parts.into_inner();
-    let mut deadline = Instant::now() + TIMEOUT;
-    while let Some(part) = runtime
-        .block_on(async { timeout_at(deadline, parts.message()).await })
-        .context("its base did not come in time")??
-    {
-        // A node that only trickles runs out of time, and the next one gets its turn.
-        let bytes: usize = part.keys.iter().chain(&part.values).map(Vec::len).sum();
-        deadline += TIME_PER_BYTE * u32::try_from(bytes)?;
+    let save = |part: StateRows| {
         let mut rows = part.keys.iter().zip(&part.values);
-        rows.try_for_each(|(key, value)| draft.row(key, value))?;
-    }
+        Ok(rows.try_for_each(|(key, value)| draft.row(key, value))?)
+    };
+    runtime.block_on(receive(TIMEOUT, async || parts.message().await, save))?;
     let finished = transfer.finish(&mut draft.finish()?);
     std::fs::remove_file(path)?;
     Ok(finished?)
+}
+
+/// Saves each part. A node that only trickles runs out of time, and the next one gets its turn.
+async fn receive(
+    grace: Duration,
+    mut next: impl AsyncFnMut() -> tonic::Result<Option<StateRows>>,
+    mut save: impl FnMut(StateRows) -> anyhow::Result<()>,
+) -> anyhow::Result<()> {
+    let mut deadline = Instant::now() + grace;
+    while let Some(part) = timeout_at(deadline, next())
+        .await
+        .context("its base did not come in time")??
+    {
+        let bytes: usize = part.keys.iter().chain(&part.values).map(Vec::len).sum();
+        deadline += TIME_PER_BYTE * u32::try_from(bytes)?;
+        save(part)?;
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Receives ten parts of this size, each after half of the time of grace.
+    async fn slowly(bytes: usize) -> anyhow::Result<()> {
+        let (grace, mut left) = (Duration::from_millis(20), 0..10);
+        let next = async || {
+            if left.start > 0 {
+                tokio::time::sleep(grace / 2).await;
+            }
+            Ok(left.next().map(|_| StateRows {
+                keys: vec![vec![0; bytes]],
+                ..StateRows::default()
+            }))
+        };
+        receive(grace, next, |_| Ok(())).await
+    }
+
+    #[tokio::test]
+    async fn a_base_may_take_long_but_must_not_trickle() {
+        slowly(1 << 20).await.unwrap();
+        assert!(slowly(1).await.is_err());
+    }
 }

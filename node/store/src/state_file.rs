@@ -215,3 +215,22 @@ impl Snapshot<'_> {
         draft.finish().map(drop)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_draft_grows_no_larger_than_a_state_that_consensus_can_transfer() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("state");
+        let mut draft = StateDraft {
+            file: BufWriter::new(File::create(&path).unwrap()),
+            bytes: STATE_CHUNKS_MAX as u64 * STATE_CHUNK_BYTES as u64 - 1,
+            draft: path.clone(),
+            path,
+        };
+        draft.append(&[0]).unwrap();
+        assert!(draft.append(&[0]).is_err());
+    }
+}

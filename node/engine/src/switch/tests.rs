@@ -15,7 +15,7 @@ use self::{
     world::{Node, Parts, World},
 };
 
-use super::{Body, Switch};
+use super::{Body, Switch, settle};
 
 fn last_header(node: &Node) -> BlockHeader {
     let snapshot = node.store().snapshot();
@@ -126,6 +126,7 @@ fn switch_with_faults(seed: u64) -> BTreeSet<&'static str> {
 }
 
 #[test]
+#[ignore = "simulation"]
 fn nodes_that_are_killed_at_every_step_lose_no_final_block_and_do_not_fork() {
     if let Ok(seed) = std::env::var("DCTRL_SEED") {
         return drop(switch_with_faults(seed.parse().unwrap()));
@@ -192,6 +193,24 @@ fn a_lone_server_switches_at_its_start_even_if_its_last_block_changes_the_roster
         let mut world = world(&history, &[(executed, final_height)]);
         assert_switched(&mut world, &history, executed, "alone");
     }
+}
+
+#[test]
+fn a_node_starts_although_its_base_cannot_be_saved_and_saves_it_later() {
+    let history = History::new(1, u64::MAX, false);
+    let node = Node::new(0, &history, 8, 8);
+    let obstacle = node
+        .store()
+        .index_folder()
+        .with_file_name("seals/base.draft");
+    std::fs::create_dir_all(&obstacle).unwrap();
+    let has_base_after_start = || {
+        settle(node.store(), &identity(0), 0).unwrap();
+        node.store().snapshot().base().unwrap().is_some()
+    };
+    assert!(!has_base_after_start() && node.has_switched());
+    std::fs::remove_dir(&obstacle).unwrap();
+    assert!(has_base_after_start());
 }
 
 #[test]

@@ -8,8 +8,8 @@ use dctrl_ledger::audience::Reader;
 use dctrl_ledger::{query, verify_contract};
 use dctrl_proto::action::{Payload, encoded_body};
 use dctrl_proto::v1::{
-    Contract, ContractPropose, ContractReply, ContractState, GetContractRequest, KeyLimits,
-    ListContractsRequest, MailKind, RefusalCode,
+    Contract, ContractDecline, ContractPropose, ContractReply, ContractState, GetContractRequest,
+    KeyLimits, ListContractsRequest, MailKind, RefusalCode,
 };
 use prost::Message;
 use serde_json::{Value, json};
@@ -138,6 +138,19 @@ fn it_binds_when_all_have_signed_the_same_text_and_changes_only_by_a_new_version
         .map(|one| !one.dropped.is_empty())
         .collect();
     assert_eq!(dropped, [true, false, true]);
+}
+
+#[test]
+fn the_cost_of_an_action_covers_reading_a_long_contract() {
+    let mut all = two_sites();
+    let long = |text: &str| hosting(json!({"text": text.repeat(24_000)}));
+    let id = all.agree(&[BOB, OPERATOR], "", long("a"));
+    all.offer(BOB, &id, long("b"));
+    // A refused action writes nothing that would pay for the read.
+    let stale = json!({"contract_id": id, "version": 1, "reason": "No."});
+    let stale: ContractDecline = serde_json::from_value(stale).unwrap();
+    let stale = all.action(OPERATOR, &stale);
+    assert!(all.block(&[stale])[0].refusal.is_some());
 }
 
 /// Terms, and the rule and the field that refuse them.

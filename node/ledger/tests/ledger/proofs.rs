@@ -2,7 +2,8 @@
 
 use dctrl_consensus::Digest;
 use dctrl_ledger::audience::Reader;
-use dctrl_ledger::{StateDigest, StateRead, query, replay};
+use dctrl_ledger::{StateDigest, StateRead, query, replay, switch};
+use dctrl_proto::protocol_version::NEWEST;
 use dctrl_proto::v1::{FinalBlock, Product, RowProof};
 use serde_json::json;
 
@@ -143,6 +144,19 @@ fn a_state_of_protocol_version_0_gets_its_tree_in_the_switch_block() {
             prove(&all, key).present && holds(&all, &prove(&all, key)),
             "{key}"
         );
+    }
+}
+
+#[test]
+fn a_replay_takes_no_switch_to_the_same_version_or_to_one_that_it_cannot_execute() {
+    let all = Federation::new();
+    for (version, problem) in [(NEWEST, "but the state has"), (NEWEST + 1, "executes only")] {
+        let block = FinalBlock {
+            transactions: switch::transactions(version, None),
+            ..FinalBlock::default()
+        };
+        let wrong = replay::next(&all.state, Digest::ZERO, &block, &[]).unwrap_err();
+        assert!(wrong.problem.contains(problem), "{wrong}");
     }
 }
 

@@ -1,5 +1,8 @@
 //! One run: both sides act in turn, time passes, and every block is checked.
 
+#[cfg(test)]
+mod tests;
+
 use std::sync::Arc;
 
 use bitcoin::hex::DisplayHex;

@@ -94,6 +94,21 @@ fn what_eighty_cans_have_brought_is_paid_at_once_and_signed_by_all_in_one_action
 }
 
 #[test]
+fn the_cost_of_an_action_covers_reading_a_payout_of_many_coins() {
+    let mut federation = with_coins(90, 1_500);
+    let payout = large(&mut federation, 121_300);
+    // A refused action writes nothing that would pay for the read.
+    let again = federation.action(
+        DAVE,
+        &PayoutSign {
+            payout_id: payout.id,
+            psbt: vec![0],
+        },
+    );
+    assert!(federation.block(&[again])[0].refusal.is_some());
+}
+
+#[test]
 fn a_higher_fee_also_pays_for_the_coins_that_it_takes() {
     let mut federation = with_coins(90, 1_500);
     let payout = federation.approved(&[100_000]);
