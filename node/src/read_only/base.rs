@@ -32,7 +32,7 @@ pub(super) fn copy(store: &Store, node: Client, height: u64) -> anyhow::Result<O
 fn transfer(store: &Store, mut node: Client, height: u64) -> anyhow::Result<()> {
     ensure!(
         height > store.snapshot().final_height()?,
-        "the federation has yet to switch from a protocol version that this release no longer executes"
+        "it has no base to start from yet; it needs this release, and its data must be migrated"
     );
     let (runtime, mut transfer) = (Handle::current(), store.transfer(&[])?);
     let mut last = Vec::new();

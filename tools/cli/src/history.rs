@@ -1,7 +1,5 @@
 //! Clients of what nodes have kept: blocks, states and the readings of side chains.
 
-use std::cmp::Reverse;
-
 use dctrl_proto::{
     node_channel::NodeChannel,
     v1::{FinalBlocks, GetBlocksRequest, history_client::HistoryClient},
@@ -54,8 +52,8 @@ pub(crate) async fn any<T>(
     Err(last)
 }
 
-/// Of all nodes one that has what a replay needs, and of those the one that says it has the most.
-pub(crate) async fn fullest(context: &Context) -> Result<(FinalBlocks, History), Failure> {
+/// The node to take blocks from with its first page, and the node to take a base from.
+pub(crate) async fn fullest(context: &Context) -> Result<(FinalBlocks, History, History), Failure> {
     let (mut all, mut last) = (
         Vec::new(),
         Failure::Unreachable("there is no node to ask".to_owned()),
@@ -67,14 +65,45 @@ pub(crate) async fn fullest(context: &Context) -> Result<(FinalBlocks, History),
             Err(_) => {}
         }
     }
-    let best = all.into_iter().max_by_key(|(page, _)| {
+    choose(&all).ok_or(last)
+}
+
+/// Blocks come from a node that has what a replay needs, and the most of them. The base is the oldest
+/// that they go on from, so that a node cannot shorten the replay by being a block ahead.
+fn choose<N: Clone>(all: &[(FinalBlocks, N)]) -> Option<(FinalBlocks, N, N)> {
+    let (best, node) = all.iter().max_by_key(|(page, _)| {
         (
             page.final_height > 0,
             page.base_height > 0,
             page.first_height <= 1,
             page.final_height,
-            Reverse(page.base_height),
         )
-    });
-    best.ok_or(last)
+    })?;
+    let fits =
+        |page: &FinalBlocks| page.base_height > 0 && page.base_height + 1 >= best.first_height;
+    let bases = all.iter().filter(|(page, _)| fits(page));
+    let oldest = bases.min_by_key(|(page, _)| page.base_height);
+    let base = oldest.map_or(node, |(_, node)| node);
+    Some((best.clone(), node.clone(), base.clone()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_node_that_is_ahead_gives_the_blocks_but_not_its_late_base() {
+        let page = |base_height, final_height| FinalBlocks {
+            base_height,
+            final_height,
+            ..FinalBlocks::default()
+        };
+        let all = [
+            (page(90, 101), "ahead"),
+            (page(10, 100), "old"),
+            (page(0, 102), "none"),
+        ];
+        let (_, blocks, base) = choose(&all).unwrap();
+        assert_eq!((blocks, base), ("ahead", "old"));
+    }
 }

@@ -194,7 +194,7 @@ async fn state(node: &mut History, base: bool, kept: &mut Kept) -> Result<Rows, 
 pub(super) async fn of_nodes(context: &Context, keep: Option<&Path>) -> Result<Replay, Failure> {
     let (genesis, verifier) = (context.genesis()?, context.verifier()?);
     let verifier = verifier.refreshed(&context.nodes).await;
-    let (first, mut node) = history::fullest(context).await?;
+    let (first, mut node, mut with_base) = history::fullest(context).await?;
     let (first_height, mut last_height) = (first.first_height.max(1), first.final_height);
     if last_height == 0 {
         return Err(wrong("no node has a block"));
@@ -216,7 +216,8 @@ pub(super) async fn of_nodes(context: &Context, keep: Option<&Path>) -> Result<R
     let mut replay = if from_genesis {
         Replay::from_genesis(genesis)?
     } else {
-        let rows = state(&mut node, base, &mut kept).await?;
+        let source = if base { &mut with_base } else { &mut node };
+        let rows = state(source, base, &mut kept).await?;
         signed(context, &verifier, &rows.certificate).await?;
         Replay::from_state(genesis, rows, first_height)?
     };

@@ -95,7 +95,7 @@ pub(super) fn history(list: &RosterList) -> String {
             }
             if change.rules > 0 {
                 let rules = change.rules;
-                text += &format!("    rules {rules} of the program, approved by {approved}\n");
+                text += &format!("    protocol version {rules}, approved by {approved}\n");
                 continue;
             }
             let how = if change.proposal.is_empty() {
