@@ -16,6 +16,16 @@ impl Genesis {
     }
 }
 
+impl Policy {
+    /// The confirmations that a payment of this amount needs.
+    #[must_use]
+    pub fn confirmations_for(&self, sats: Sats) -> u32 {
+        let rule = self.depths.iter().find(|rule| sats <= rule.sats_max);
+        rule.or(self.depths.last())
+            .map_or(self.final_depth, |rule| rule.confirmations)
+    }
+}
+
 /// The federation's identity: SHA-256 of its domain and encoded genesis.
 /// Every signature in the federation covers it.
 #[must_use]

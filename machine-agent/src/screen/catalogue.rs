@@ -8,6 +8,7 @@ use dctrl_proto::v1::{
     BasketLine, Machine, MachineId, OfflineAllowance, Product, Rate, Slot, Vend,
 };
 use dctrl_ui::components::goods::Good;
+use dctrl_ui::features::quote::CurrentPolicy;
 use dctrl_ui::{features::account, format::money, t, text::recorded};
 
 /// Goods of one machine.
@@ -17,6 +18,7 @@ pub(super) struct Catalogue {
     slots: BTreeMap<String, Slot>,
     products: BTreeMap<String, Product>,
     rates: BTreeMap<String, Rate>,
+    pub(super) current: CurrentPolicy,
     /// Whether something other than bitcoin can pay, so that goods need no exchange rate.
     pub(super) takes_currency: bool,
     /// Every node refuses the machine's key. It may have been cut off before it heard why.
@@ -46,6 +48,13 @@ impl Catalogue {
             Event::Rate(agreed) => {
                 let rate = agreed.rate.unwrap_or_default();
                 self.rates.insert(rate.currency.clone(), rate);
+            }
+            Event::Rules(changed) => {
+                let rules = changed.rules.unwrap_or_default();
+                if let Some(policy) = rules.policy {
+                    self.current.policy = policy;
+                    self.current.since_height = rules.policy_since_height;
+                }
             }
             _ => return false,
         }
@@ -123,6 +132,11 @@ impl Catalogue {
             product.name = names.collect::<Vec<_>>().join(", ");
         }
         product
+    }
+
+    /// A vend's product, at the price that was quoted.
+    pub(super) fn quoted(&self, vend: &Vend) -> Product {
+        self.current.quoted(&self.product(vend), vend)
     }
 
     pub(super) fn name(&self, product_id: &str) -> String {
@@ -292,6 +306,32 @@ mod tests {
         let goods = |stock| catalogue(stock).goods(&|_| false);
         assert_eq!(goods(3)[0].missing, "");
         assert_eq!(goods(0)[0].missing, "Sold out");
+    }
+
+    #[test]
+    fn a_sale_keeps_its_price_when_the_product_has_another() {
+        use dctrl_proto::v1::{FederationRules, Policy, RulesChanged, Sats, VendStep};
+        let mut catalogue = catalogue(1);
+        let rules = Some(FederationRules {
+            policy: Some(Policy {
+                price_spread_bps: 1_000,
+                ..Policy::default()
+            }),
+            ..FederationRules::default()
+        });
+        assert!(catalogue.hear(&"m1".into(), Event::Rules(RulesChanged { rules })));
+        let vend = Vend {
+            product_id: "mate".to_owned(),
+            price_sats: Sats(4_840),
+            rate: Some(Rate {
+                currency: "EUR".to_owned(),
+                minor_per_bitcoin: 5_000_000,
+                ..Rate::default()
+            }),
+            history: vec![VendStep::default()],
+            ..Vend::default()
+        };
+        assert_eq!(money::price(&catalogue.quoted(&vend)), "€2.20");
     }
 
     #[test]

@@ -30,8 +30,8 @@ pub(super) fn start(
         format!("slot.{machine_id}"),
         format!("machine.{machine_id}."),
     );
-    let goods = ["product", "price.", &slots, &machine];
-    let all = [goods.as_slice(), &[sale.as_str(), "rules"]].concat();
+    let goods = ["product", "price.", "rules", &slots, &machine];
+    let all = [goods.as_slice(), &[sale.as_str()]].concat();
     let follower = common.follow(&all, Position::default())?;
     stop.wakes_follower(&follower);
     // Of past sales there may be very many, and none is asked for.

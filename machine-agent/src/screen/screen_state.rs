@@ -107,6 +107,7 @@ impl ScreenState {
     ) -> (Self, Receiver<Ask>) {
         let (asks, asked) = sync_channel(ASKS_MAX);
         let mut catalogue = Catalogue::default();
+        catalogue.current.policy = genesis.policy.clone().unwrap_or_default();
         // Names and prices of the beginning, until a node reports the present ones.
         for product in &genesis.products {
             let product = Some(product.clone());
@@ -189,7 +190,8 @@ impl ScreenState {
             }
             Some(Event::Rules(changed)) if certified => {
                 inside.checkout.set_rules(&changed);
-                true
+                let event = Event::Rules(changed);
+                inside.catalogue.hear(&self.machine_id, event)
             }
             Some(event) => inside.catalogue.hear(&self.machine_id, event),
             None => false,
@@ -434,7 +436,7 @@ impl ScreenState {
         }
         match inside.checkout.hand() {
             Hand::Buying(purchase) => {
-                let stage = vend::stage(&purchase.vend);
+                let stage = inside.catalogue.current.stage(&purchase.vend);
                 // Nobody should pay a machine that does not hear of it.
                 if offline && stage.step == Step::Pay {
                     return Scene::Offline;
@@ -457,7 +459,7 @@ impl ScreenState {
                 }
                 return Scene::Buying(Box::new(Sale {
                     stage,
-                    product: inside.catalogue.product(&purchase.vend),
+                    product: inside.catalogue.quoted(&purchase.vend),
                     vend: purchase.vend.clone(),
                     code: purchase.claim.text().to_owned(),
                     time_ms: now.time_ms,

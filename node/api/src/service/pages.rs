@@ -9,7 +9,8 @@ use dctrl_ledger::{
 };
 use dctrl_proto::v1::{
     BookLine, BusBody, ClubDocument, ClubReply, Guest, Invitation, LightningInvoice, MachineId,
-    MachineView, MemberId, Refusal, Sats, SignInState, SiteId, Vend, VendChanged, bus_body::Event,
+    MachineView, MemberId, Policy, Refusal, Sats, SignInState, SiteId, Vend, VendChanged,
+    bus_body::Event,
 };
 use tonic::Request;
 
@@ -273,6 +274,18 @@ impl Service {
                 audience::sees(snapshot, reader, &topic, &Event::Vend(VendChanged { vend }))
             });
             Ok(vends)
+        })
+        .await
+    }
+
+    /// The policy in force, and the height at which it took effect.
+    ///
+    /// # Errors
+    /// The store cannot be read.
+    pub async fn current_policy(&self) -> Result<(Policy, u64), Refusal> {
+        self.read_state(|state| {
+            let policy = query::decided_genesis(state).policy.unwrap_or_default();
+            Ok((policy, query::policy_since(state).0))
         })
         .await
     }

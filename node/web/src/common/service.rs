@@ -16,6 +16,7 @@ use dctrl_proto::{
         SubmitRequest, Vend, bus_body::Event, dctrl_server::Dctrl,
     },
 };
+use dctrl_ui::features::quote::CurrentPolicy;
 use dctrl_vault::sign_in::Unsigned;
 use prost::Message;
 use tokio::time::{Instant, timeout_at};
@@ -119,6 +120,14 @@ impl Site {
             _ => None,
         });
         Ok(products.map(|one| (one.id.clone(), one)).collect())
+    }
+
+    pub(crate) async fn current_policy(&self) -> Result<CurrentPolicy, Refusal> {
+        let (policy, since_height) = self.service.current_policy().await?;
+        Ok(CurrentPolicy {
+            policy,
+            since_height,
+        })
     }
 
     pub(crate) async fn vend(&self, id: &str) -> Result<Vend, Refusal> {

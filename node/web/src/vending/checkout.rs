@@ -61,17 +61,10 @@ async fn page(
         .await
         .map_err(error)?;
     app.open_quotes.mark_viewed(&id);
-    let machines = site.machines(&vend.machine_id).await.map_err(error)?;
-    let slot = machines
-        .iter()
-        .flat_map(|view| &view.slots)
-        .find(|slot| slot.slot == vend.slot);
-    let posted = slot.and_then(|slot| slot.price.as_ref());
-    let product = products
-        .get(&vend.product_id)
-        .map(|product| product.at(posted))
-        .unwrap_or_default();
-    let stage = vend::stage(&vend);
+    let policy = site.current_policy().await.map_err(error)?;
+    let product = products.get(&vend.product_id).cloned().unwrap_or_default();
+    let product = policy.quoted(&product, &vend);
+    let stage = policy.stage(&vend);
     let code = code_of(query.as_deref(), &vend);
     let params = QueryParams::parse(query.as_deref().unwrap_or_default());
     let checkout = Checkout::new(&vend, &product, now_ms(), top_up::wants_chain(&params));

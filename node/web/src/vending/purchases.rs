@@ -136,7 +136,8 @@ async fn page(user: CurrentUser, Path(id): Path<String>) -> Result<Response, Err
         || cash::price(&one),
         |it| money::amount(&it.currency, it.amount.cast_signed()),
     );
-    let (stage, is_fresh) = (vend::stage(&one), now_ms() < time_ms(&one) + TAKE_MS);
+    let stage = user.site().current_policy().await?.stage(&one);
+    let is_fresh = now_ms() < time_ms(&one) + TAKE_MS;
     let facts = [
         (t!("common-product"), name.clone()),
         (t!("common-price"), price),

@@ -15,6 +15,7 @@ mod board;
 mod books;
 mod cards;
 mod chain;
+mod checkout;
 mod club;
 mod commands;
 mod community;

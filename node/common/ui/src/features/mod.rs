@@ -20,6 +20,7 @@ pub mod partner;
 pub mod personal_data;
 pub mod prices;
 pub mod program;
+pub mod quote;
 pub mod report;
 pub mod stock;
 pub mod task;

@@ -202,11 +202,10 @@ fn by_state(vend: &Vend) -> Stage {
 
 fn payment_seen(vend: &Vend) -> String {
     let step = vend.history.iter().rfind(|one| one.state == vend.state);
-    let seen = match step {
+    match step {
         Some(step) => recorded(&step.detail),
         None => t!("vend-your-payment-is-on"),
-    };
-    [seen, t!("vend-that-counts-in-moment")].join(" ")
+    }
 }
 
 /// Says what the claim code of a purchase is good for, unless it will never be worth anything.

@@ -4,7 +4,7 @@
 //! it waits for one. If it is in neither, it is charged back to the payer.
 
 use dctrl_proto::v1::PaymentState::{self, Confirmed, Final, Reorged, Seen};
-use dctrl_proto::v1::{Payment, Policy, Sats};
+use dctrl_proto::v1::{Payment, Policy};
 
 use crate::core::money::COINBASE_DEPTH;
 use crate::core::scope::Scope;
@@ -108,7 +108,9 @@ pub(crate) fn is_deep(policy: &Policy, payment: &Payment) -> bool {
     let least = if payment.coinbase { COINBASE_DEPTH } else { 0 };
     match payment.state() {
         Final => true,
-        Confirmed => payment.confirmations >= depth(policy, payment.amount_sats).max(least),
+        Confirmed => {
+            payment.confirmations >= policy.confirmations_for(payment.amount_sats).max(least)
+        }
         _ => false,
     }
 }
@@ -116,11 +118,4 @@ pub(crate) fn is_deep(policy: &Policy, payment: &Payment) -> bool {
 /// Whether the account of a sale or of dues can take this payment now. It always takes a final one.
 pub(crate) fn has_room(scope: &Scope<'_>, payment: &Payment, account: &str) -> bool {
     payment.state() == Final || !provisional::is_crowded(&scope.view(), account)
-}
-
-/// Confirmations that an amount needs.
-fn depth(policy: &Policy, sats: Sats) -> u32 {
-    let rule = policy.depths.iter().find(|rule| sats <= rule.sats_max);
-    rule.or(policy.depths.last())
-        .map_or(policy.final_depth, |rule| rule.confirmations)
 }
