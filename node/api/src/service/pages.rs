@@ -278,6 +278,15 @@ impl Service {
         .await
     }
 
+    /// For the page of a guest's purchase: [`query::redeemed_vend`].
+    ///
+    /// # Errors
+    /// There is no such vend.
+    pub async fn redeemed_vend(&self, id: String) -> Result<Vend, Refusal> {
+        self.read_state(move |state| query::redeemed_vend(state, &id))
+            .await
+    }
+
     /// The policy in force, and the height at which it took effect.
     ///
     /// # Errors

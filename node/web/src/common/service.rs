@@ -132,8 +132,12 @@ impl Site {
 
     pub(crate) async fn vend(&self, id: &str) -> Result<Vend, Refusal> {
         let request = GetVendRequest { id: id.to_owned() };
-        let found = reply_or_refusal(self.service.get_vend(Request::new(request)).await)?;
-        Ok(found.vend.unwrap_or_default())
+        match reply_or_refusal(self.service.get_vend(Request::new(request)).await) {
+            Err(refusal) if refusal.code() == RefusalCode::Notfound => {
+                self.service.redeemed_vend(id.to_owned()).await
+            }
+            found => Ok(found?.vend.unwrap_or_default()),
+        }
     }
 
     /// Fetches again after each block while a Lightning invoice is being created, so that the first

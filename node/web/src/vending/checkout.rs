@@ -98,6 +98,7 @@ async fn page(
             }
         }
         @if vend.has_late_card_payment && stage.step != Step::Over { p { (t!("cards-guest-extra")) } }
+        @if !vend.redeemed_by.is_empty() && !stage.sentence.ends_with(&t!("vend-redeemed")) { p { (t!("vend-redeemed")) } }
         @if let Some((code, worth)) = code.as_ref().zip(vend::claim_code_note(&vend)) { (claim(code, &worth)) }
         @if ended {
             div class="acts" {
@@ -166,7 +167,8 @@ fn details(vend: &Vend) -> Markup {
                 dt { (t!("checkout-returned")) } dd { (money::sats(vend.returned_sats)) }
             }
             @if vend.credited_sats > Sats::ZERO {
-                dt { (t!("checkout-kept-for-you")) } dd { (money::sats(vend.credited_sats)) }
+                dt { @if vend.redeemed_by.is_empty() { (t!("checkout-kept-for-you")) } @else { (t!("checkout-redeemed")) } }
+                dd { (money::sats(vend.credited_sats)) }
             }
         }
     }

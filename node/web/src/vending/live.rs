@@ -18,7 +18,11 @@ register! { public("/pay/{vend}/live", get(changes)); }
 fn version(vend: &Vend) -> String {
     let (received, credited) = (vend.received_sats, vend.credited_sats);
     let has_invoice = vend.bolt11().is_some();
-    format!("{}-{received}-{credited}-{has_invoice}", vend.state)
+    let is_redeemed = !vend.redeemed_by.is_empty();
+    format!(
+        "{}-{received}-{credited}-{has_invoice}-{is_redeemed}",
+        vend.state
+    )
 }
 
 /// The URL at which the page of this version of a vend listens for changes.

@@ -31,3 +31,30 @@ fn a_large_purchase_counts_after_the_confirmations_that_its_page_names() {
     guest.wait_for("Take it");
     assert_eq!(machine.pulses(), 1);
 }
+
+#[test]
+fn both_pages_say_that_a_redeemed_claim_code_went_to_the_tab() {
+    let federation = Federation::start();
+    let _machine = federation.start_machine();
+    let mut guest = federation.browser();
+    guest.open("/m/m1").submit("Club-Mate", &[]);
+    let code = guest.text_of("claim");
+    let id = guest.path().split(['/', '?']).nth(2).unwrap().to_owned();
+    federation.pay(&guest.text_of("address"), 1_500 + 700);
+    guest.wait_for("Payment seen");
+    federation.mine(1);
+    guest.wait_for("Take it");
+
+    let claim = [("Purchase", id.as_str()), ("Claim code", code.as_str())];
+    let mut alice = federation.user("alice").browser();
+    alice
+        .open("/me/claim")
+        .submit("Redeem", &claim)
+        .assert_shows("on your bitcoin tab now");
+    assert!(alice.text_of("balance").contains("700"));
+    guest
+        .reload()
+        .assert_shows("went to the bitcoin tab of the member")
+        .assert_lacks("Kept for you")
+        .assert_lacks("alice");
+}

@@ -1,6 +1,7 @@
 vend-your-are-back-on = Deine { $amount } sind wieder in deinem Bitcoin-Guthaben.
 vend-your-are-kept-for = Deine { $amount } werden für dich aufbewahrt: Frag den Betreiber dieses Automaten.
 vend-your-are-kept-for-you = Deine { $amount } werden für dich aufbewahrt: Du bekommst sie mit dem Erstattungscode.
+vend-redeemed = Der Erstattungscode wurde eingelöst. Das Geld ging in das Bitcoin-Guthaben des Mitglieds, das ihn eingegeben hat.
 vend-your-were-never-taken = Deine { $amount } wurden nie eingezogen und gehen zurück in dein Wallet.
 vend-scan-code-with-lightning = Scanne den Code. Mit Lightning zahlst du nur, wenn die Ware herauskommt.
 vend-lightning-did-not-work = Lightning hat nicht geklappt
@@ -57,9 +58,10 @@ checkout-pay-by-lightning-instead = Stattdessen per Lightning zahlen
 checkout-pay-on-chain-instead = Stattdessen on-chain zahlen
 checkout-your-claim-code = Dein Erstattungscode
 checkout-keep-it-and-show = Heb ihn auf und zeig ihn nur der Person, die dir das Geld erstattet.
-checkout-members-can-put-money = Mitglieder können das Geld auf ihr Guthaben buchen.
+checkout-members-can-put-money = Mitglieder können das Geld auf ihr Bitcoin-Guthaben buchen.
 checkout-received = Erhalten
 checkout-returned = Zurückgezahlt
+checkout-redeemed = Eingelöst
 checkout-kept-for-you = Für dich aufbewahrt
 checkout-if-this-page-stops = Falls diese Seite nicht mehr reagiert, geht es hier weiter:
 checkout-by-lightning = Zahle mit einem Lightning-Wallet
@@ -85,7 +87,7 @@ shop-this-machine-does-not = Dieser Automat verkauft gerade nichts.
 ## Actions
 
 action-claim-redeem = Erstattungscode einlösen
-    .done = Das Geld ist jetzt deinem Guthaben gutgeschrieben.
+    .done = Das Geld ist jetzt in deinem Bitcoin-Guthaben. Es wird getrennt vom Guthaben beim Verein geführt.
 action-vend-cancel = Kauf abbrechen
     .done = Der Kauf ist abgebrochen.
 action-vend-quote = Kaufen

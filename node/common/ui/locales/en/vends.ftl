@@ -1,6 +1,7 @@
 vend-your-are-back-on = Your { $amount } are back on your tab.
 vend-your-are-kept-for = Your { $amount } are kept for you: ask whoever runs this machine.
 vend-your-are-kept-for-you = Your { $amount } are kept for you: the claim code is worth them.
+vend-redeemed = The claim code was redeemed, and the money went to the bitcoin tab of the member who entered it.
 vend-your-were-never-taken = Your { $amount } were never taken, and go back to your wallet.
 vend-scan-code-with-lightning = Scan the code. With Lightning you pay only if it comes out.
 vend-lightning-did-not-work = Lightning did not work
@@ -57,9 +58,10 @@ checkout-pay-by-lightning-instead = Pay by Lightning instead
 checkout-pay-on-chain-instead = Pay on the chain instead
 checkout-your-claim-code = Your claim code
 checkout-keep-it-and-show = Keep it, and show it to nobody but whoever pays you back.
-checkout-members-can-put-money = Members can put the money on their balance.
+checkout-members-can-put-money = Members can put the money on their bitcoin tab.
 checkout-received = Received
 checkout-returned = Returned
+checkout-redeemed = Redeemed
 checkout-kept-for-you = Kept for you
 checkout-if-this-page-stops = If this page stops responding, continue here:
 checkout-by-lightning = Pay with a Lightning wallet
@@ -85,7 +87,7 @@ shop-this-machine-does-not = This machine does not sell now.
 ## Actions
 
 action-claim-redeem = Redeem a claim code
-    .done = The money is on your balance now.
+    .done = The money is on your bitcoin tab now, which is separate from any club balance.
 action-vend-cancel = Cancel a purchase
     .done = Cancelled the purchase.
 action-vend-quote = Buy

@@ -14,6 +14,8 @@ fn credit(vend: &Vend) -> String {
     let amount = sats(vend.credited_sats.max(vend.received_sats));
     if !vend.member_id.is_empty() {
         t!("vend-your-are-back-on", amount = amount)
+    } else if !vend.redeemed_by.is_empty() {
+        t!("vend-redeemed")
     } else if vend.claim_key.is_empty() {
         t!("vend-your-are-kept-for", amount = amount)
     } else {

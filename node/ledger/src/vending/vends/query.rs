@@ -6,7 +6,7 @@ use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{MachineId, MemberId, Refusal, Vend};
 
 use crate::StateRead;
-use crate::core::audience::Reader;
+use crate::core::audience::{Reader, Whose};
 use crate::core::cache::Cached;
 use crate::core::page::{Page, bad_cursor, between, cursor_between, filtered, from_id, page_rows};
 use crate::core::tables;
@@ -34,6 +34,23 @@ pub fn found_vend(state: &dyn StateRead, reader: &Reader, id: &str) -> Result<Ve
         true => Ok(vend),
         false => Err(vend_records::no_vend(id)),
     }
+}
+
+/// A guest's vend whose credit a member has redeemed, which hides it from the guest. The result
+/// does not name that member: `redeemed_by` is just "member".
+///
+/// # Errors
+/// NOTFOUND, also for a vend that was hidden from guests before it was redeemed.
+pub fn redeemed_vend(state: &dyn StateRead, id: &str) -> Result<Vend, Refusal> {
+    let mut vend = vend_records::find(state, id)?;
+    let member_id = std::mem::take(&mut vend.redeemed_by);
+    if member_id.is_empty() || vend_records::whose(&vend) != Whose::Guests {
+        return Err(vend_records::no_vend(id));
+    }
+    let named = format!(" tab of {member_id}.");
+    vend.history.retain(|step| !step.detail.ends_with(&named));
+    vend.redeemed_by = "member".into();
+    Ok(vend)
 }
 
 /// The vends that `reader` may see, newest first. A non-empty `machine_id` selects one machine. The
