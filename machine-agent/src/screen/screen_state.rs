@@ -142,7 +142,7 @@ impl ScreenState {
         self.inside.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn notify_change(&self) {
+    pub(super) fn notify_change(&self) {
         let mut inside = self.lock();
         let now = inside.now();
         inside.reset_language(now);

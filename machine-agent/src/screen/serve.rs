@@ -32,7 +32,7 @@ const FORM_BYTES_MAX: usize = 1024;
 const PRICE_WAIT: Duration = Duration::from_secs(2);
 
 pub(super) struct Shared {
-    screen_state: Arc<ScreenState>,
+    pub(super) screen_state: Arc<ScreenState>,
     pub(super) appearance: Appearance,
     stopped: watch::Receiver<bool>,
 }
@@ -163,7 +163,8 @@ async fn show(State(shared): State<Arc<Shared>>) -> Response {
     // Before the scene: what changes between the two is shown again.
     let version = *screen_state.changes().borrow();
     let shown = screen_state.language().apply(|| {
-        let scene = screen_state.scene(&appearance.pictures);
+        let mut scene = screen_state.scene(&appearance.pictures);
+        super::photos::link(&mut scene, &appearance.pictures);
         page::page(&scene, &screen_state.hint(), appearance, version)
     });
     let headers = [("content-type", "text/html; charset=utf-8")];

@@ -35,14 +35,9 @@ impl Site {
         site_id: &SiteId,
         products: BTreeSet<String>,
     ) -> Result<Photos, Refusal> {
-        let given = products.iter().filter(|id| self.pictures.has(id));
-        let mut all: Photos = given
-            .map(|id| {
-                (
-                    id.clone(),
-                    format!("{}{id}", dctrl_ui::components::pictures::PATH),
-                )
-            })
+        let mut all: Photos = products
+            .iter()
+            .filter_map(|id| Some((id.clone(), self.pictures.link(id)?)))
             .collect();
         let names = products.iter().map(|id| file_name(id)).collect();
         for file in self.hosting.public_files(site_id.clone(), names).await? {

@@ -1,8 +1,10 @@
-//! Product pictures, loaded from a folder that the operator provides.
+//! Product pictures: those in a folder that the operator provides, and uploaded photos, which win.
 
 use std::{
     collections::BTreeMap,
-    fs, io,
+    fs,
+    hash::{DefaultHasher, Hasher},
+    io,
     path::{Path, PathBuf},
     sync::{Arc, RwLock},
 };
@@ -28,7 +30,28 @@ const KINDS: [(&str, &str); 6] = [
 
 /// Pictures by the id of their product.
 #[derive(Clone, Debug, Default)]
-pub struct Pictures(Arc<RwLock<BTreeMap<String, Picture>>>);
+pub struct Pictures {
+    folder: Arc<BTreeMap<String, Stored>>,
+    uploaded: Arc<RwLock<BTreeMap<String, Stored>>>,
+}
+
+#[derive(Debug)]
+struct Stored {
+    picture: Picture,
+    /// A hash of its bytes.
+    version: u64,
+}
+
+impl Stored {
+    fn new(kind: &'static str, bytes: Vec<u8>) -> Self {
+        let mut hasher = DefaultHasher::new();
+        hasher.write(&bytes);
+        Self {
+            picture: (kind, bytes),
+            version: hasher.finish(),
+        }
+    }
+}
 
 /// A media type and the bytes.
 type Picture = (&'static str, Vec<u8>);
@@ -80,37 +103,62 @@ impl Pictures {
                 return Err(PictureError::Long(path));
             }
             let bytes = fs::read(&path).map_err(|error| unread(&path, error))?;
-            pictures.insert(id.to_lowercase(), (*kind, bytes));
+            pictures.insert(id.to_lowercase(), Stored::new(kind, bytes));
             if pictures.len() > PICTURES_MAX {
                 return Err(PictureError::Many(folder.to_owned()));
             }
         }
-        Ok(Self(Arc::new(RwLock::new(pictures))))
+        Ok(Self {
+            folder: Arc::new(pictures),
+            uploaded: Arc::default(),
+        })
+    }
+
+    fn find<T>(&self, product_id: &str, read: impl FnOnce(&Stored) -> T) -> Option<T> {
+        let uploaded = self.uploaded.read().ok()?;
+        let found = uploaded.get(product_id).or(self.folder.get(product_id));
+        found.map(read)
+    }
+
+    /// Where a page finds a product's picture. The link changes with the picture, so that no
+    /// browser keeps showing an old one.
+    #[must_use]
+    pub fn link(&self, product_id: &str) -> Option<String> {
+        self.find(product_id, |it| {
+            format!("{PATH}{product_id}?v={:x}", it.version)
+        })
     }
 
     /// Whether there is one of this product.
     #[must_use]
     pub fn has(&self, product_id: &str) -> bool {
-        self.0.read().is_ok_and(|all| all.contains_key(product_id))
+        self.find(product_id, |_| ()).is_some()
     }
 
     /// The media type and bytes of a product's picture.
     #[must_use]
     pub fn get(&self, product_id: &str) -> Option<Picture> {
-        self.0.read().ok()?.get(product_id).cloned()
+        self.find(product_id, |it| it.picture.clone())
     }
 
-    /// Adds or replaces a picture, which is a PNG or else a JPEG.
+    /// Adds or replaces an uploaded photo, which is a PNG or else a JPEG.
     pub fn put(&self, product_id: &str, bytes: Vec<u8>) {
         let kind = if bytes.starts_with(b"\x89PNG") {
             "image/png"
         } else {
             "image/jpeg"
         };
-        if let Ok(mut all) = self.0.write()
+        if let Ok(mut all) = self.uploaded.write()
             && (all.len() < PICTURES_MAX || all.contains_key(product_id))
         {
-            all.insert(product_id.to_owned(), (kind, bytes));
+            all.insert(product_id.to_owned(), Stored::new(kind, bytes));
+        }
+    }
+
+    /// Forgets an uploaded photo. The folder's picture shows again, if there is one.
+    pub fn remove(&self, product_id: &str) {
+        if let Ok(mut all) = self.uploaded.write() {
+            all.remove(product_id);
         }
     }
 }
@@ -132,6 +180,11 @@ mod tests {
             Some(("image/webp", b"1".to_vec()))
         );
         assert!(pictures.has("cookies") && !pictures.has("readme"));
+        let first = pictures.link("cookies");
+        pictures.put("cookies", b"4".to_vec());
+        assert_ne!(pictures.link("cookies"), first);
+        pictures.remove("cookies");
+        assert_eq!(pictures.link("cookies"), first);
         file("huge.png", &vec![0; 300 * 1024]);
         assert!(matches!(
             Pictures::read(folder.path()),

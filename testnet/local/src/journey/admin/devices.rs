@@ -117,7 +117,6 @@ pub(super) async fn machine(
         .open_until(&format!("http://{address}/"), "2.10")
         .await?;
     until(LIMIT, "the photo on the machine's screen", async || {
-        screen.reload().await?;
         Ok(screen.has_picture().await?.then_some(()))
     })
     .await?;
