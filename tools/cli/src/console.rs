@@ -6,8 +6,10 @@
 use std::{
     cell::RefCell,
     fmt,
-    io::{self, IsTerminal, Write},
+    io::{self, BufRead, IsTerminal, Write},
 };
+
+use crate::{failure::Failure, output::Output};
 
 /// Replaces the standard macro in this crate, so that a capture includes standard error.
 macro_rules! eprint {
@@ -54,6 +56,35 @@ pub(crate) fn is_terminal() -> bool {
 /// Whether somebody would see a question and could answer it.
 pub(crate) fn is_interactive() -> bool {
     is_terminal() && io::stdin().is_terminal() && io::stderr().is_terminal()
+}
+
+/// Asks a question, and fails unless the answer is yes.
+pub(crate) fn confirm(rule: &'static str, question: &str) -> Result<(), Failure> {
+    let no = |message: &str| Err(Failure::usage(rule, message));
+    let mut answer = String::new();
+    if !io::stdin().is_terminal() {
+        return no("say --yes where nobody can be asked");
+    }
+    eprint!("{question} Write yes: ");
+    io::stdin().lock().read_line(&mut answer)?;
+    if answer.trim().eq_ignore_ascii_case("yes") {
+        Ok(())
+    } else {
+        no("you did not write yes, so nothing was done")
+    }
+}
+
+/// Asks before an approval if a person is at the terminal. Scripts are not asked.
+pub(crate) fn confirm_approval(
+    out: &Output,
+    yes: bool,
+    rule: &'static str,
+    question: &str,
+) -> Result<(), Failure> {
+    if yes || out.is_json() || !is_interactive() {
+        return Ok(());
+    }
+    confirm(rule, question)
 }
 
 pub(crate) fn write_stderr(text: fmt::Arguments<'_>) {

@@ -176,3 +176,24 @@ fn giving_a_federation_role_keeps_the_others_and_says_whether_it_is_decided() {
         .assert_shows("Proposed it.")
         .assert_shows("from then on: copayer\n");
 }
+
+#[test]
+fn doctor_says_what_a_proposal_would_change() {
+    let federation = Federation::start();
+    add_mallory(&federation)
+        .cli("decisions propose-member alice --role operator --reason harmless");
+    let doctor = federation.operator().cli("doctor");
+    doctor.assert_prints("alice has exactly these roles from then on: operator");
+    doctor.assert_prints("Reason: “harmless”");
+}
+
+#[test]
+fn doctor_shows_a_proposed_change_of_the_nodes() {
+    let federation = Federation::start();
+    let operator = federation.operator();
+    operator.cli("nodes propose-update alpha --bus tcp://127.0.0.1:9");
+    let doctor = operator.cli("doctor");
+    doctor.assert_prints("(alpha) is reached at");
+    doctor.assert_prints("tcp://127.0.0.1:9 ");
+    doctor.assert_prints("dctrl nodes approve ");
+}

@@ -31,6 +31,7 @@ use crate::{
         members::{Role, StatusArg},
         products::ProductArgs,
     },
+    console::confirm_approval,
     context::Context,
     failure::Failure,
     submit::{SubmitArgs, submit_and_show},
@@ -220,6 +221,9 @@ pub struct IdArgs {
     /// The proposal's id: 64 hexadecimal digits
     #[arg(value_name = "PROPOSAL")]
     id: String,
+    /// Approve without asking at a terminal; the proposal is still shown
+    #[arg(long)]
+    yes: bool,
     /// How to submit.
     #[command(flatten)]
     submit: SubmitArgs,
@@ -385,6 +389,7 @@ async fn approve(context: &mut Context, args: IdArgs) -> Result<(), Failure> {
         });
     }
     eprint!("{}", words::open(open, &known.rules, genesis));
+    confirm_approval(&context.out, args.yes, "decision.approve", "Approve this?")?;
     let decision_id = args.id;
     submit_and_show(context, &args.submit, &DecisionApprove { decision_id }).await
 }

@@ -1,4 +1,5 @@
 //! `dctrl doctor`: prints the to-do list of the admin overview, with the command for each entry.
+//! It adds the proposed changes of nodes, which need a node's key.
 
 use std::collections::BTreeSet;
 
@@ -39,7 +40,12 @@ pub async fn run(context: &mut Context) -> Result<(), Failure> {
         .ok()
         .map(|answer| answer.reply)
         .filter(|it| it.member.is_some());
-    let all = todo::list(&Nodes(context), caller.as_ref(), now_ms()).await?;
+    let mut all = todo::list(&Nodes(context), caller.as_ref(), now_ms()).await?;
+    if caller.as_ref().is_none_or(|it| it.is_officer()) {
+        all.extend(super::nodes::todos(
+            &super::nodes::ask(context).await?.reply,
+        ));
+    }
     let entry = |todo: Todo| Entry {
         what: plain(&todo.text()),
         command: todo.command,

@@ -13,15 +13,16 @@ use dctrl_proto::{
     proposal::proposal_digest,
     v1::{
         ListNodesRequest, NodeApprove, NodeChange, NodeLeave, NodeList, NodeProposal, NodePropose,
-        NodeWithdraw, RosterNode,
+        NodeRoster, NodeWithdraw, RosterNode,
     },
 };
 
-pub(crate) use self::show::{proposal_event, roster_event};
+pub(crate) use self::show::{proposal_event, roster_event, todos};
 
 use self::change::{EndpointArgs, IdentityArgs, UpdateArgs};
 use crate::{
     commands::key::KeyArg,
+    console::confirm_approval,
     context::Context,
     failure::Failure,
     output::Answered,
@@ -133,7 +134,14 @@ pub enum NodesCommand {
         propose: ProposeArgs,
     },
     /// Approve a proposal with a node's key; it takes effect once a quorum approves
-    Approve(ProposalArgs),
+    Approve {
+        /// Which.
+        #[command(flatten)]
+        args: ProposalArgs,
+        /// Approve without asking at a terminal; the proposal is still shown
+        #[arg(long)]
+        yes: bool,
+    },
     /// Withdraw your proposal, or your approval of someone else's
     Withdraw(ProposalArgs),
     /// Switch to a newer protocol version early, by approving it with your node's key
@@ -210,9 +218,10 @@ pub async fn run(context: &mut Context, command: NodesCommand) -> Result<(), Fai
                 .await?;
             context.out.answer(&answer, show::history)
         }
-        NodesCommand::Approve(args) => {
-            let proposal = known(context, &args.digest).await?;
-            eprint!("{}", show::words(&proposal));
+        NodesCommand::Approve { args, yes } => {
+            let (proposal, roster) = known(context, &args.digest).await?;
+            eprint!("{}", show::words(&proposal, &roster));
+            confirm_approval(&context.out, yes, "node.approve", "Approve this?")?;
             let approve = NodeApprove {
                 proposal: proposal.digest,
             };
@@ -312,7 +321,7 @@ async fn propose(context: &mut Context, command: NodesCommand) -> Result<(), Fai
     submit_and_show(context, &submit, &propose).await
 }
 
-async fn ask(context: &Context) -> Result<Answered<NodeList>, Failure> {
+pub(super) async fn ask(context: &Context) -> Result<Answered<NodeList>, Failure> {
     context
         .nodes
         .query(async |mut client| client.list_nodes(ListNodesRequest {}).await)
@@ -335,11 +344,15 @@ async fn find(context: &Context, wanted: &str) -> Result<RosterNode, Failure> {
     })
 }
 
-/// The open proposal with this digest, which is that of its words.
-async fn known(context: &Context, digest: &[u8; 32]) -> Result<NodeProposal, Failure> {
+/// The open proposal with this digest, which is that of its words, and the present nodes.
+async fn known(
+    context: &Context,
+    digest: &[u8; 32],
+) -> Result<(NodeProposal, NodeRoster), Failure> {
     let cluster = cluster(context)?;
-    let proposals = ask(context).await?.reply.proposals;
-    let proposal = proposals
+    let list = ask(context).await?.reply;
+    let proposal = list
+        .proposals
         .into_iter()
         .filter_map(|view| view.proposal)
         .find(|proposal| proposal.digest == digest)
@@ -354,5 +367,5 @@ async fn known(context: &Context, digest: &[u8; 32]) -> Result<NodeProposal, Fai
             message: "the node shows another change than this digest is of".to_owned(),
         });
     }
-    Ok(proposal)
+    Ok((proposal, list.roster.unwrap_or_default()))
 }

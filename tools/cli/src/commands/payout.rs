@@ -226,9 +226,8 @@ async fn decide(context: &mut Context, command: PayoutCommand) -> Result<(), Fai
             let dossier = dossier::open(context, &which).await?;
             let review = review::review(context.genesis()?, &dossier)?;
             eprint!("{}", review.words());
-            if !yes && !context.out.is_json() && crate::console::is_interactive() {
-                sign::confirm("payout.approve", "Approve this? You cannot take it back.")?;
-            }
+            let question = "Approve this? You cannot take it back.";
+            crate::console::confirm_approval(&context.out, yes, "payout.approve", question)?;
             let approve = PayoutApprove {
                 payout_id: dossier.payout.id.clone(),
                 txid: review::newest(&dossier.payout)?.txid.clone(),

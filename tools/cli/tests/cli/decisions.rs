@@ -74,6 +74,35 @@ fn an_approval_is_for_the_words_that_are_shown_and_no_others() {
 }
 
 #[test]
+fn at_a_terminal_an_approval_needs_a_yes() {
+    let genesis = genesis();
+    let id = decision_id(&cluster_id(&genesis), &promotion("bob"));
+    for (flag, answer, is_sent) in [("", "no", false), ("", "yes", true), ("--yes", "no", true)] {
+        let node = open(&id, promotion("bob"));
+        let workdir = folder(&genesis, &[format!("http://{}", serve(node.clone()))]);
+        let typed = workdir.path().join("typed");
+        fs::write(&typed, format!("{answer}\n")).unwrap();
+        let line = format!("\"$PROGRAM\" decisions approve {id} {flag}");
+        // util-linux's `script` gives the command a terminal.
+        let shown = std::process::Command::new("script")
+            .args(["--quiet", "--command", line.as_str(), "/dev/null"])
+            .env("PROGRAM", env!("CARGO_BIN_EXE_dctrl"))
+            .env("DCTRL_CONFIG", workdir.path().join("dctrl.toml"))
+            .stdin(fs::File::open(typed).unwrap())
+            .output()
+            .unwrap();
+        let shown = String::from_utf8_lossy(&shown.stdout);
+        assert!(shown.contains("bob has exactly these roles"), "{shown}");
+        assert_eq!(shown.contains("Write yes"), flag.is_empty(), "{shown}");
+        assert_eq!(
+            node.submitted.lock().unwrap().is_empty(),
+            !is_sent,
+            "{shown}"
+        );
+    }
+}
+
+#[test]
 fn a_rules_file_changes_what_it_names_and_nothing_else() {
     let genesis = genesis();
     let script = Script::default();

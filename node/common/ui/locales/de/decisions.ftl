@@ -1,4 +1,5 @@
 to-do-proposed-by-for = Vorgeschlagen von { $name } für „{ $purpose }“.
+to-do-reason = Begründung: „{ $reason }“
 to-do-proposes-decision = { $name } schlägt einen Beschluss vor
 to-do-all-are-paused = Alle { $part } sind pausiert
 to-do-node-had-another-result = Der Knoten { $node } kam zu einem anderen Ergebnis als die übrigen

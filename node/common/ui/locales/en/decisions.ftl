@@ -1,4 +1,5 @@
 to-do-proposed-by-for = Proposed by { $name } for “{ $purpose }”.
+to-do-reason = Reason: “{ $reason }”
 to-do-proposes-decision = { $name } proposes a decision
 to-do-all-are-paused = All { $part } are paused
 to-do-node-had-another-result = The node { $node } had another result than the others

@@ -2,7 +2,10 @@
 
 use dctrl_proto::{
     site::Permission,
-    v1::{CallerReply, MemberId, Payout, PayoutState, Status, bus_body::Event},
+    v1::{
+        CallerReply, FederationRules, Genesis, MemberId, OpenDecision, Payout, PayoutState, Status,
+        bus_body::Event,
+    },
 };
 
 use super::{Person, Source, Todo};
@@ -38,10 +41,14 @@ pub(super) async fn list<S: Source>(
         .chain(payouts.iter().map(|one| one.creator.clone()));
     let names = source.names(named.collect()).await?;
     let mut all: Vec<Todo> = payouts.iter().map(|one| payout(one, &names)).collect();
+    let (rules, genesis) = (
+        rules(records).cloned().unwrap_or_default(),
+        source.genesis(),
+    );
     all.extend(
         records
             .iter()
-            .flat_map(|event| consent(event, person, &names)),
+            .flat_map(|event| consent(event, person, &names, &rules, genesis)),
     );
     if let Some(caller) = person.caller {
         let contracts = source.contracts().await?;
@@ -57,11 +64,7 @@ pub(super) async fn list<S: Source>(
         );
     }
     if is_officer && !status.network.is_empty() {
-        all.extend(
-            source
-                .genesis()
-                .and_then(|genesis| copayers(records, genesis)),
-        );
+        all.extend(genesis.and_then(|genesis| copayers(records, genesis)));
         let alerts = cover::alerts(&source.cover().await?);
         all.extend(alerts.into_iter().map(|what| {
             Todo::new(what, "")
@@ -73,13 +76,28 @@ pub(super) async fn list<S: Source>(
     Ok(all)
 }
 
-/// Too few copayers are left to pay anything out.
-fn copayers(records: &[Event], genesis: &dctrl_proto::v1::Genesis) -> Option<Todo> {
-    let rules = records.iter().find_map(|event| match event {
+fn rules(records: &[Event]) -> Option<&FederationRules> {
+    records.iter().find_map(|event| match event {
         Event::Rules(changed) => changed.rules.as_ref(),
         _ => None,
-    })?;
-    let todo = Todo::new(wallet::shortage(rules, genesis, None)?, "");
+    })
+}
+
+/// What a proposal would change. The proposer's own words come last, and are marked as such.
+fn content(open: &OpenDecision, rules: &FederationRules, genesis: Option<&Genesis>) -> String {
+    let decision = open.decision.clone().unwrap_or_default();
+    let mut lines = genesis.map_or_else(Vec::new, |it| decisions::lines(&decision, rules, it));
+    lines.extend(decisions::dispute(open));
+    if !decision.reason.is_empty() {
+        lines.push(t!("to-do-reason", reason = decision.reason));
+    }
+    let lines = Vec::from_iter(lines.iter().map(|line| line.trim_end_matches('.')));
+    lines.join("; ")
+}
+
+/// Too few copayers are left to pay anything out.
+fn copayers(records: &[Event], genesis: &Genesis) -> Option<Todo> {
+    let todo = Todo::new(wallet::shortage(rules(records)?, genesis, None)?, "");
     Some(
         todo.at("/desk/wallet", t!("to-do-review"))
             .by("dctrl decisions propose-wallet"),
@@ -124,14 +142,19 @@ fn author(event: &Event) -> Option<MemberId> {
     }
 }
 
-fn consent(event: &Event, person: &Person<'_>, names: &Names) -> Vec<Todo> {
+fn consent(
+    event: &Event,
+    person: &Person<'_>,
+    names: &Names,
+    rules: &FederationRules,
+    genesis: Option<&Genesis>,
+) -> Vec<Todo> {
     let name = author(event)
         .map(|id| names.of(&id).to_owned())
         .unwrap_or_default();
     match event {
         Event::Decision(changed) => Vec::from_iter(changed.decision.iter().map(|open| {
-            let reason = open.decision.as_ref().map_or("", |it| &it.reason);
-            Todo::new(crate::features::decisions::title(open, &name), reason)
+            Todo::new(decisions::title(open, &name), content(open, rules, genesis))
                 .at(FEDERATION, t!("to-do-review"))
                 .by(format!("dctrl decisions approve {}", open.id))
         })),

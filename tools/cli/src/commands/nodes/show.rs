@@ -9,6 +9,7 @@ use dctrl_ui::terminal::{
     safe::printable,
     text::{or_dash, short, time, words as words_of},
 };
+use dctrl_ui::todo::Todo;
 
 use super::change::row;
 use crate::pages::more;
@@ -48,7 +49,7 @@ pub(super) fn list(list: &NodeList) -> String {
         let Some(proposal) = &view.proposal else {
             continue;
         };
-        text += &words(proposal);
+        text += &words(proposal, &roster);
         let seats = proposal.approvals.iter().map(|approval| approval.seat);
         text += &format!(
             "    approved by {}; waits for {}\n",
@@ -57,6 +58,28 @@ pub(super) fn list(list: &NodeList) -> String {
         );
     }
     text
+}
+
+/// The open proposals as entries of `doctor`.
+pub(crate) fn todos(list: &NodeList) -> Vec<Todo> {
+    let roster = list.roster.clone().unwrap_or_default();
+    let todos = list.proposals.iter().filter_map(|view| {
+        let proposal = view.proposal.as_ref()?;
+        let change = proposal.change.as_ref()?;
+        let force = if change.force { ", with force" } else { "" };
+        let reason = match change.reason.as_str() {
+            "" => String::new(),
+            reason => format!(" Reason: “{reason}”"),
+        };
+        let (what, digest) = (sentence(change, &roster), hex::encode(&proposal.digest));
+        Some(Todo {
+            title: format!("A change of the nodes is proposed: {what}{force}"),
+            detail: format!("It waits for {}.{reason}", view.waits_for),
+            command: format!("dctrl nodes approve {digest} --key /var/lib/dctrl/node.key"),
+            ..Todo::default()
+        })
+    });
+    todos.collect()
 }
 
 /// Every roster, and what made it of the one before.
@@ -104,7 +127,7 @@ pub(super) fn history(list: &RosterList) -> String {
                 let digest = short(&change.proposal);
                 format!("proposal {digest}, approved by {approved}")
             };
-            text += &format!("    {}, {how}\n", sentence(&what));
+            text += &format!("    {}, {how}\n", sentence(&what, &NodeRoster::default()));
         }
         before = Some(roster);
     }
@@ -141,12 +164,12 @@ pub(crate) fn proposal_event(event: &ProposalChanged) -> String {
 }
 
 /// A proposal as it is approved.
-pub(super) fn words(proposal: &NodeProposal) -> String {
+pub(super) fn words(proposal: &NodeProposal, roster: &NodeRoster) -> String {
     let change = proposal.change.clone().unwrap_or_default();
     format!(
         "proposal {}\n    {}\n    reason {}; by {}, until {}{}\n",
         hex::encode(&proposal.digest),
-        sentence(&change),
+        sentence(&change, roster),
         printable(or_dash(&change.reason)),
         printable(&proposal.proposed_by),
         time(change.expires_at_ms),
@@ -188,29 +211,33 @@ fn held_against(evidence: &[u8]) -> String {
     format!(", for the fork proven by {}", hex::encode(evidence))
 }
 
-/// What a change does.
-fn sentence(change: &NodeChange) -> String {
+/// What a change does. A key that is in `roster` is followed by its node's name.
+fn sentence(change: &NodeChange, roster: &NodeRoster) -> String {
+    let named = |key: &[u8]| match roster.with_key(key) {
+        Some(node) => format!("{} ({})", hex::encode(key), printable(node.name())),
+        None => hex::encode(key),
+    };
     match &change.kind {
         None => "nothing".to_owned(),
         Some(Kind::SoleVoter(sole)) => format!(
             "the node with key {} votes alone, and the others stand by",
-            hex::encode(&sole.key)
+            named(&sole.key)
         ),
         Some(Kind::Add(add)) => format!("add {}", described(add.node.as_ref())),
         Some(Kind::Remove(remove)) => format!(
             "remove the node with key {}{}",
-            hex::encode(&remove.key),
+            named(&remove.key),
             held_against(&remove.evidence)
         ),
         Some(Kind::Replace(replace)) => format!(
             "replace the node with key {} by {}{}",
-            hex::encode(&replace.key),
+            named(&replace.key),
             described(replace.node.as_ref()),
             held_against(&replace.evidence)
         ),
         Some(Kind::Update(update)) => printable(&format!(
             "the node with key {} is reached at {} {} {}, curve key {}",
-            hex::encode(&update.key),
+            named(&update.key),
             update.gossip_endpoint,
             update.bus_endpoint,
             update.door_endpoint,
@@ -219,7 +246,7 @@ fn sentence(change: &NodeChange) -> String {
         Some(Kind::Reincarnate(anew)) => {
             let mut text = format!(
                 "the node with key {} starts anew as incarnation {}",
-                hex::encode(&anew.key),
+                named(&anew.key),
                 anew.incarnation
             );
             if !anew.new_key.is_empty() {

@@ -1,9 +1,6 @@
 //! Signing, with a seed file here, a device, or any other signer.
 
-use std::{
-    io::{self, BufRead, IsTerminal},
-    path::PathBuf,
-};
+use std::path::PathBuf;
 
 use bitcoin::{
     Psbt,
@@ -24,7 +21,7 @@ use super::{
     review::{newest, review, spending},
     seed::{self, SeedArgs},
 };
-use crate::{context::Context, failure::Failure, submit::SubmitArgs};
+use crate::{console::confirm, context::Context, failure::Failure, submit::SubmitArgs};
 
 /// Options of `dctrl payout sign`.
 #[derive(Args, Clone, Debug)]
@@ -163,21 +160,6 @@ fn may_be_signed(payout: &Payout) -> Result<(), Failure> {
         "payout.sign",
         format!("nothing is signed: {why}"),
     ))
-}
-
-pub(super) fn confirm(rule: &'static str, question: &str) -> Result<(), Failure> {
-    let no = |message: &str| Err(Failure::usage(rule, message));
-    let mut answer = String::new();
-    if !io::stdin().is_terminal() {
-        return no("say --yes where nobody can be asked");
-    }
-    eprint!("{question} Write yes: ");
-    io::stdin().lock().read_line(&mut answer)?;
-    if answer.trim().eq_ignore_ascii_case("yes") {
-        Ok(())
-    } else {
-        no("you did not write yes, so nothing was done")
-    }
 }
 
 /// The ordered PSBT with the seed's signatures.
