@@ -3,12 +3,15 @@
 //! It switches on only for [`Input::Start`], and then only once. It switches off only in answer to a
 //! reading, so a restart, a lost network or a silent meter can never cut a tool's power.
 
+mod meter;
 #[cfg(test)]
 mod tests;
 
 use dctrl_proto::v1::ToolWiring;
 use dctrl_proto::workshop::MINUTE_MS;
 use serde::{Deserialize, Serialize};
+
+pub use meter::Meter;
 
 /// After a longer pause between two readings, nobody knows what the tool did meanwhile.
 pub(super) const GAP_MS: u64 = 15_000;
@@ -50,8 +53,8 @@ pub struct Session {
     pub used_ms: u64,
     /// The energy that it has used.
     pub milliwatt_hours: u64,
-    /// The meter's last reading.
-    pub meter: Option<u64>,
+    /// What is known about the plug's energy counter.
+    pub counter: Meter,
 }
 
 /// What a plug has just said. A message may have only some of it.
@@ -61,7 +64,7 @@ pub struct Reading {
     pub is_on: Option<bool>,
     /// The power that flows, rounded up.
     pub watts: Option<u32>,
-    /// Its energy counter in milliwatt-hours, which may start again from zero.
+    /// Its energy counter in milliwatt-hours, which may also fall or jump.
     pub meter: Option<u64>,
 }
 
@@ -158,9 +161,8 @@ impl Controller {
     fn read(&mut self, now_ms: u64, reading: Reading) -> Vec<Effect> {
         let mut out = Vec::new();
         self.is_on = reading.is_on.or(self.is_on);
-        if let Some((session, meter)) = self.session.as_mut().zip(reading.meter) {
-            let before = session.meter.replace(meter).unwrap_or(meter);
-            session.milliwatt_hours += meter.saturating_sub(before);
+        if let Some(session) = &mut self.session {
+            session.milliwatt_hours += session.counter.read(now_ms, reading);
         }
         if reading.is_on == Some(false) {
             self.count(now_ms, false);

@@ -99,7 +99,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     submit(federation, "operator", "training.appoint", offices).await?;
     joerg.unlocks("The lens is cracked <b>").await?;
     joerg.trains("Mara").await?;
-    alice.uses(&shop.laser, 500).await?;
+    alice.uses(&shop.laser, 2).await?;
     alice.sees_cost("1.50").await?;
 
     story.step("Vera from the other club uses the laser with her own fob, and pays");
@@ -194,7 +194,8 @@ async fn add_laser(board: &Browser<'_>) -> Result<()> {
         ("Name", "Laser cutter"),
         ("Members can start it with their phone", ""),
         ("Price per session", "1"),
-        ("Price per kWh", "1,00 €"),
+        // A few seconds of work draw only a watt-hour or two.
+        ("Price per kWh", "250,00 €"),
     ];
     board.dialog("Add a tool", &fields, "Save").await?;
     board.press("Pair the workshop's computer").await
@@ -290,7 +291,7 @@ async fn cut(federation: &mut Federation, shop: &mut Shop, alice: &Phone<'_>) ->
     ensure!(shop.fan.is_on(), "the extractor is off");
     ensure!(!shop.reader.accepts(STRANGER).await?);
     shop.broker.restart()?;
-    shop.laser.draw(800, 500);
+    shop.laser.draw(800, 2);
     shop.laser.is_polled().await?;
     federation.node(0).context("no node")?.thaw();
     alice.locks("The lens is cracked <b>").await?;
@@ -299,7 +300,7 @@ async fn cut(federation: &mut Federation, shop: &mut Shop, alice: &Phone<'_>) ->
     ensure!(shop.reader.accepts(JOERG).await?);
     shop.laser.is_polled().await?;
     shop.agent = None;
-    shop.laser.draw(800, 500);
+    shop.laser.draw(800, 2);
     shop.agent = Some(start_agent(federation, &shop.settings)?);
     shop.laser.is_polled().await?;
     ensure!(
@@ -355,7 +356,7 @@ async fn visit(
     vera.press("That was my fob").await?;
     starts(shop, VERA).await?;
     works_for_ten_seconds(&shop.laser).await?;
-    shop.laser.draw(0, 250);
+    shop.laser.draw(0, 1);
     shop.laser.is_polled().await?;
     ensure!(shop.reader.accepts(VERA).await?);
     shop.laser.becomes(false).await?;
