@@ -7,6 +7,7 @@
 pub mod devices;
 pub mod home_assistant;
 pub mod setup;
+pub mod simulated;
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};

@@ -25,6 +25,9 @@ const REPEAT_MS: u64 = 2_000;
 /// A door claims its devices this often. A retained claim would outlive the door.
 const CLAIM_MS: u64 = 2_000;
 
+/// A plug that is sent its settings again within this time has not confirmed them.
+const RESENT_MS: u64 = 15_000;
+
 /// A lock on a plug. The plug's own timer closes the door if the agent or the broker fails.
 struct Lock {
     device: Device,
@@ -40,6 +43,8 @@ pub(super) struct Broker {
     conversion: Conversion,
     /// The plugs that were asked for their address, each with the timer that it is to get.
     asked: BTreeMap<Device, u64>,
+    /// When each plug was last sent its settings, and how often in a row.
+    attempts: BTreeMap<Device, (u64, u32)>,
     lock: Option<Lock>,
     door_reader: Option<Device>,
     last_fob: Option<(u128, u64)>,
@@ -76,6 +81,7 @@ impl Broker {
             machine_id: config.machine.clone(),
             conversion: config.mqtt.bits.conversion(config.mqtt.reversed),
             asked: BTreeMap::new(),
+            attempts: BTreeMap::new(),
             lock: device(&config.door.plug).map(|device| Lock {
                 device,
                 plug: Plug::with_timer(config.door.open_ms.div_ceil(1_000).max(3)),
@@ -91,10 +97,29 @@ impl Broker {
     fn tell(&mut self, device: &Device, command: Command) {
         if let Command::Configure(timer_s) = command {
             self.asked.insert(device.clone(), timer_s);
+            self.count_attempt(device);
         }
         devices::say(device, command)
             .into_iter()
             .for_each(|it| self.publisher.publish(it));
+    }
+
+    /// Says once why a plug stays unused. A plug that connects is sent its settings up to three times.
+    fn count_attempt(&mut self, device: &Device) {
+        let now_ms = clock::now().boot_ms;
+        let (at_ms, count) = self.attempts.entry(device.clone()).or_default();
+        *count = if now_ms < *at_ms + RESENT_MS {
+            *count + 1
+        } else {
+            1
+        };
+        *at_ms = now_ms;
+        if *count == 5 {
+            tracing::warn!(
+                "{device} is not switched on, because it does not answer or has not confirmed its \
+                 safe settings. Check its connection, and update its firmware: Tasmota needs version 10"
+            );
+        }
     }
 
     fn claim_devices(&mut self, now_ms: u64) {

@@ -22,6 +22,21 @@ pub const TOPICS: [&str; 9] = [
     "dctrl/+/door",
 ];
 
+/// The settings that keep a Tasmota from switching by itself, each with its safe value.
+const TASMOTA_SAFEGUARDS: [(&str, bool); 7] = [
+    // It stays off when the mains return.
+    ("PowerOnState", false),
+    // It does not save its relay's state, which a brown-out or a crash would otherwise restore.
+    ("SetOption0", false),
+    // Neither a long hold of its button nor quick power cycles erase these settings.
+    ("SetOption1", true),
+    ("SetOption65", true),
+    // Neither its button, a wired switch nor a schedule moves the relay.
+    ("SetOption73", true),
+    ("SetOption114", true),
+    ("Timers", false),
+];
+
 /// The device that a message is from, and what it says. Of a retained message only its presence
 /// counts, because an old reading or fob must not switch anything.
 #[must_use]
@@ -76,10 +91,10 @@ fn read(is_on: Option<bool>, watts: Option<f64>, meter: Option<f64>, unit: f64) 
 }
 
 fn switch(text: &str) -> Option<bool> {
-    ["off", "on"]
+    ["off", "on", "0", "1"]
         .iter()
         .position(|it| text.eq_ignore_ascii_case(it))
-        .map(|at| at == 1)
+        .map(|at| at % 2 == 1)
 }
 
 /// Tasmota counts short pulses in tenths of a second, and longer ones in seconds from 100 on.
@@ -91,8 +106,18 @@ fn pulse_time(seconds: u64) -> u64 {
     }
 }
 
+/// A device with several channels lists their power. A single total is then the sum of all of them.
+fn tasmota_energy(energy: &Value) -> (Option<f64>, Option<f64>) {
+    let (power, total) = (&energy["Power"], &energy["Total"]);
+    if power.is_array() {
+        (power[0].as_f64(), total[0].as_f64())
+    } else {
+        (power.as_f64(), total.as_f64())
+    }
+}
+
 fn tasmota(it: &Value) -> Vec<Signal> {
-    let energy = &it.get("StatusSNS").unwrap_or(it)["ENERGY"];
+    let (watts, total) = tasmota_energy(&it.get("StatusSNS").unwrap_or(it)["ENERGY"]);
     let is_on = it["POWER"]
         .as_str()
         .or(it["POWER1"].as_str())
@@ -106,15 +131,7 @@ fn tasmota(it: &Value) -> Vec<Signal> {
     };
     let uid = it["PN532"]["UID"].as_str().or(it["RC522"]["UID"].as_str());
     let signals = [
-        read(
-            is_on,
-            energy["Power"].as_f64(),
-            energy["Total"].as_f64(),
-            1e6,
-        ),
-        it["PowerOnState"]
-            .as_u64()
-            .map(|state| Signal::StaysOff(state == 0)),
+        read(is_on, watts, total, 1e6),
         it["PulseTime1"]["Set"]
             .as_u64()
             .map(|set| Signal::Timer(tenths(set))),
@@ -123,7 +140,18 @@ fn tasmota(it: &Value) -> Vec<Signal> {
             .map(|it| Signal::KeepsRunning(it.contains_key("4"))),
         uid.and_then(fob),
     ];
-    signals.into_iter().flatten().collect()
+    let safeguards = TASMOTA_SAFEGUARDS.map(|(name, safe)| {
+        let value = match it.get(name)? {
+            Value::String(word) => switch(word),
+            number => number.as_u64().map(|it| it != 0),
+        };
+        Some(Signal::Safeguard {
+            name,
+            is_set: value == Some(safe),
+            of: TASMOTA_SAFEGUARDS.len(),
+        })
+    });
+    signals.into_iter().chain(safeguards).flatten().collect()
 }
 
 /// The agent sends a request there, so the address has to be in the local network.
@@ -158,10 +186,25 @@ fn shelly1(rest: &[&str], text: &str) -> Vec<Signal> {
 )]
 fn shelly_settings(stays_off: bool, timer_s: f64) -> [Signal; 3] {
     [
-        Signal::StaysOff(stays_off),
+        shelly_safeguard("relay", stays_off),
         Signal::KeepsRunning(true),
         Signal::Timer((timer_s * 10.0).ceil() as u64),
     ]
+}
+
+/// A Shelly has two: the settings of its relay, and that it has no schedules.
+fn shelly_safeguard(name: &'static str, is_set: bool) -> Signal {
+    Signal::Safeguard {
+        name,
+        is_set,
+        of: 2,
+    }
+}
+
+/// Whether a wired switch cannot start a tool. Plugs have no input, and so no mode for it. A door's
+/// relay, which is known by its timer, keeps its input for an exit button.
+fn is_detached(mode: &Value, timer_s: f64) -> bool {
+    mode.is_null() || mode == "detached" || timer_s > 0.0
 }
 
 fn shelly2(it: &Value) -> Vec<Signal> {
@@ -177,12 +220,34 @@ fn shelly2(it: &Value) -> Vec<Signal> {
         } else {
             it["auto_off_delay"].as_f64().unwrap_or(0.1)
         };
-        shelly_settings(state == "off" && it["auto_on"] == false, timer_s)
+        let stays_off = state == "off" && it["auto_on"] == false;
+        shelly_settings(stays_off && is_detached(&it["in_mode"], timer_s), timer_s)
     });
+    let jobs = it["jobs"].as_array();
     reading
         .into_iter()
+        .chain(jobs.map(|it| shelly_safeguard("schedules", it.is_empty())))
         .chain(settings.into_iter().flatten())
         .collect()
+}
+
+pub(super) fn shelly1_query(timer_s: u64) -> String {
+    let input = if timer_s == 0 {
+        "&btn_type=detached"
+    } else {
+        ""
+    };
+    format!("default_state=off&auto_on=0&auto_off={timer_s}&schedule=false{input}")
+}
+
+pub(super) fn shelly1_settings(it: &Value) -> Vec<Signal> {
+    let timer_s = it["auto_off"].as_f64().unwrap_or(0.1);
+    let stays_off = it["default_state"] == "off"
+        && it["auto_on"].as_f64() == Some(0.0)
+        && is_detached(&it["btn_type"], timer_s);
+    let mut signals = Vec::from(shelly_settings(stays_off, timer_s));
+    signals.push(shelly_safeguard("schedules", it["schedule"] != true));
+    signals
 }
 
 /// Configures a Shelly of the first generation, which cannot be done through MQTT. Returns what it
@@ -190,7 +255,8 @@ fn shelly2(it: &Value) -> Vec<Signal> {
 #[must_use]
 pub fn configure_shelly1(address: SocketAddr, timer_s: u64) -> Vec<Signal> {
     let url = format!(
-        "http://{address}/settings/relay/0?default_state=off&auto_on=0&auto_off={timer_s}&schedule=false"
+        "http://{address}/settings/relay/0?{}",
+        shelly1_query(timer_s)
     );
     let settings = ureq::Agent::config_builder().max_redirects(0).proxy(None);
     let client: ureq::Agent = settings
@@ -204,8 +270,7 @@ pub fn configure_shelly1(address: SocketAddr, timer_s: u64) -> Vec<Signal> {
     else {
         return Vec::new();
     };
-    let stays_off = it["default_state"] == "off" && it["auto_on"].as_f64() == Some(0.0);
-    shelly_settings(stays_off, it["auto_off"].as_f64().unwrap_or(0.1)).into()
+    shelly1_settings(&it)
 }
 
 /// The messages that carry a command to a device.
@@ -221,20 +286,27 @@ pub fn say(device: &Device, command: Command) -> Vec<Message> {
         Message::new(format!("{name}/rpc"), call.to_string())
     };
     let status = || shelly2("Switch.GetStatus", json!({"id": 0}));
+    let config = || shelly2("Switch.GetConfig", json!({"id": 0}));
+    let schedules = || shelly2("Schedule.List", json!({}));
     match (device.kind, command) {
         (DeviceKind::Tasmota, Command::Switch(is_on)) => {
             vec![tasmota("POWER", if is_on { "ON" } else { "OFF" })]
         }
         (DeviceKind::Tasmota, Command::Poll) => vec![tasmota("POWER", ""), tasmota("Status", "8")],
-        (DeviceKind::Tasmota, Command::Configure(timer_s)) => vec![
-            tasmota("PowerOnState", "0"),
-            tasmota("PulseTime1", &pulse_time(timer_s).to_string()),
-            // Keeps trying the network without restarting.
-            tasmota("WifiConfig", "4"),
-            tasmota("Timers", "0"),
-            // The button on the plug no longer switches it.
-            tasmota("SetOption73", "1"),
-        ],
+        (DeviceKind::Tasmota, Command::Configure(timer_s)) => {
+            let safeguards =
+                TASMOTA_SAFEGUARDS.map(|(name, it)| tasmota(name, if it { "1" } else { "0" }));
+            let others = [
+                tasmota("PulseTime1", &pulse_time(timer_s).to_string()),
+                // Keeps trying the network without restarting.
+                tasmota("WifiConfig", "4"),
+                // Reports a total for each channel.
+                tasmota("SetOption129", "1"),
+                // Writes all this to its flash memory now.
+                tasmota("SaveData", "1"),
+            ];
+            safeguards.into_iter().chain(others).collect()
+        }
         (DeviceKind::Shelly1, Command::Switch(is_on)) => {
             vec![shelly1("relay/0/command", if is_on { "on" } else { "off" })]
         }
@@ -244,13 +316,16 @@ pub fn say(device: &Device, command: Command) -> Vec<Message> {
             shelly2("Switch.Set", json!({"id": 0, "on": is_on})),
             status(),
         ],
-        (DeviceKind::Shelly2, Command::Poll) => vec![status()],
+        // Its app can change the settings at any time, and it would not say so.
+        (DeviceKind::Shelly2, Command::Poll) => vec![status(), config(), schedules()],
         (DeviceKind::Shelly2, Command::Configure(timer_s)) => {
-            let config = json!({"initial_state": "off", "auto_on": false, "auto_off": timer_s > 0, "auto_off_delay": timer_s.max(1)});
-            vec![
-                shelly2("Switch.SetConfig", json!({"id": 0, "config": config})),
-                shelly2("Switch.GetConfig", json!({"id": 0})),
-            ]
+            let set = |it: Value| shelly2("Switch.SetConfig", json!({"id": 0, "config": it}));
+            let relay = json!({"initial_state": "off", "auto_on": false, "auto_off": timer_s > 0, "auto_off_delay": timer_s.max(1)});
+            let mut calls = vec![set(relay), shelly2("Schedule.DeleteAll", json!({}))];
+            // In a call of its own, because a plug without an input may refuse it.
+            calls.extend((timer_s == 0).then(|| set(json!({"in_mode": "detached"}))));
+            calls.extend([config(), schedules()]);
+            calls
         }
         (DeviceKind::Esphome | DeviceKind::Gpio | DeviceKind::Reader, _) => Vec::new(),
     }
@@ -299,6 +374,16 @@ mod tests {
                 reading(None, Some(40), Some(1_500_000)),
             ),
             (
+                "tele/a/SENSOR",
+                r#"{"ENERGY":{"Total":[1.5,7],"Power":[40,900]}}"#,
+                reading(None, Some(40), Some(1_500_000)),
+            ),
+            (
+                "tele/a/SENSOR",
+                r#"{"ENERGY":{"Total":8.5,"Power":[40,900]}}"#,
+                reading(None, Some(40), None),
+            ),
+            (
                 "stat/a/STATUS8",
                 r#"{"StatusSNS":{"ENERGY":{"Power":0}}}"#,
                 reading(None, Some(0), None),
@@ -336,7 +421,7 @@ mod tests {
             ("shellies/a/relay/0/command", "off"),
             ("shellies/a/relay/0", "overpower"),
             ("shellies/a/announce", r#"{"ip":"203.0.113.7"}"#),
-            ("tele/a/SENSOR", r#"{"ENERGY":{"Power":[0,900]}}"#),
+            ("tele/a/SENSOR", r#"{"ENERGY":{"Power":[],"Total":7}}"#),
             ("a/dctrl/rpc", r#"{"error":{"code":-103}}"#),
             ("a/fob", ""),
         ] {

@@ -1,5 +1,7 @@
 //! What the agent knows about one plug: whether it answers, and whether its settings are safe.
 
+use std::collections::BTreeSet;
+
 use super::controller::Reading;
 
 /// How often a plug is asked while its tool is on, and otherwise.
@@ -17,6 +19,15 @@ pub enum Signal {
     Read(Reading),
     /// Whether it stays off after a power cut, and does not switch itself on.
     StaysOff(bool),
+    /// One of several settings that it confirms one by one, and which together mean that it stays off.
+    Safeguard {
+        /// The setting.
+        name: &'static str,
+        /// Whether it has the safe value.
+        is_set: bool,
+        /// How many such settings this kind of plug has.
+        of: usize,
+    },
     /// Whether it keeps running without a network.
     KeepsRunning(bool),
     /// After how many tenths of a second it switches itself off, or 0 for never.
@@ -46,6 +57,8 @@ pub struct Plug {
     /// A door's plug switches itself off, in case the agent cannot. A tool's must not.
     timer_s: u64,
     stays_off: bool,
+    /// Those that it has confirmed.
+    safeguards: BTreeSet<&'static str>,
     keeps_running: bool,
     timer: Option<u64>,
     heard_ms: Option<u64>,
@@ -73,8 +86,13 @@ impl Plug {
     /// Takes in what it has said.
     pub fn hear(&mut self, now_ms: u64, signal: &Signal) {
         match *signal {
+            // It may have restarted, and lost its settings.
             Signal::Online(_) => self.reset(),
             Signal::Read(it) => {
+                // The same may have happened unnoticed while it was silent.
+                if self.heard_ms.is_some() && !self.answers(now_ms) {
+                    self.reset();
+                }
                 self.heard_ms = Some(now_ms);
                 self.known = Reading {
                     is_on: it.is_on.or(self.known.is_on),
@@ -83,6 +101,14 @@ impl Plug {
                 };
             }
             Signal::StaysOff(it) => self.stays_off = it,
+            Signal::Safeguard { name, is_set, of } => {
+                if is_set {
+                    self.safeguards.insert(name);
+                } else {
+                    self.safeguards.remove(name);
+                }
+                self.stays_off = self.safeguards.len() == of;
+            }
             Signal::KeepsRunning(it) => self.keeps_running = it,
             Signal::Timer(it) => self.timer = Some(it),
             Signal::Fob(_) | Signal::Address(_) | Signal::AtDoor => {}

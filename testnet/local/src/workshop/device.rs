@@ -1,7 +1,6 @@
-//! Simulates a plug or reader on an MQTT broker, after its maker's description of its topics.
+//! Connects a simulated plug or reader to an MQTT broker.
 //!
-//! A plug starts with the worst settings: it would restore its relay, and has a timer. It notes if its
-//! power is cut while its tool works.
+//! A plug behaves as [`SimulatedPlug`] says. It notes if its power is cut while its tool works.
 
 use std::{
     io::{BufRead, BufReader, Write},
@@ -12,8 +11,12 @@ use std::{
 };
 
 use anyhow::Result;
+use dctrl_agent::mqtt::{
+    Message,
+    simulated::{Mishap, SimulatedPlug},
+};
 use rumqttc::{Client, Event, LastWill, MqttOptions, Packet, QoS};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use crate::{operator::LIMIT, wait::until};
 
@@ -24,14 +27,10 @@ const TAP_PAUSE: Duration = Duration::from_millis(2_700);
 struct State {
     kind: String,
     name: String,
-    /// Where a Shelly of the first generation takes its settings.
-    address: String,
     client: Option<Client>,
-    is_on: bool,
-    watts: u32,
-    watt_hours: u32,
-    stays_off: bool,
-    timer_s: u64,
+    /// The topic and the word by which it says that it has connected.
+    birth: (String, &'static str),
+    plug: Option<SimulatedPlug>,
     switched_on: Vec<Instant>,
     cuts: usize,
     /// The topics and payloads that have come.
@@ -46,95 +45,23 @@ impl State {
             .for_each(|it| drop(it.try_publish(&topic, QoS::AtMostOnce, false, payload.clone())));
     }
 
-    fn switch(&mut self, is_on: bool) {
-        if is_on && !self.is_on {
-            self.switched_on.push(Instant::now());
-        }
-        if !is_on {
-            self.cuts += usize::from(self.watts > 0);
-            self.watts = 0;
-        }
-        self.is_on = is_on;
-    }
-
-    fn tasmota(&mut self, command: &str, value: &str) {
-        let answer = match command {
-            "POWER" => {
-                if !value.is_empty() {
-                    self.switch(value == "ON");
-                }
-                json!({"POWER": if self.is_on { "ON" } else { "OFF" }})
-            }
-            "Status" => {
-                let energy =
-                    json!({"Total": f64::from(self.watt_hours) / 1e3, "Power": self.watts});
-                return self.publish("stat/@/STATUS8", json!({"StatusSNS": {"ENERGY": energy}}));
-            }
-            "PowerOnState" => {
-                self.stays_off = value == "0";
-                json!({"PowerOnState": if self.stays_off { 0 } else { 3 }})
-            }
-            "PulseTime1" => {
-                let set: u64 = value.parse().unwrap_or_default();
-                self.timer_s = if set > 111 { set - 100 } else { set / 10 };
-                json!({"PulseTime1": {"Set": set, "Remaining": 0}})
-            }
-            "WifiConfig" => json!({"WifiConfig": {value: "Retry"}}),
-            _ => json!({command: value}),
-        };
-        self.publish("stat/@/RESULT", answer);
-    }
-
-    fn shelly1(&mut self, value: &str) {
-        match value {
-            "announce" => {
-                return self.publish(
-                    "shellies/@/announce",
-                    json!({"id": self.name, "ip": self.address}),
-                );
-            }
-            "on" | "off" => self.switch(value == "on"),
-            _ => {}
-        }
-        self.publish("shellies/@/relay/0", if self.is_on { "on" } else { "off" });
-        self.publish("shellies/@/relay/0/power", format!("{}.00", self.watts));
-        self.publish("shellies/@/relay/0/energy", self.watt_hours * 60);
-    }
-
-    fn shelly2(&mut self, call: &Value) {
-        let (params, config) = (&call["params"], &call["params"]["config"]);
-        let result = match call["method"].as_str().unwrap_or_default() {
-            "Switch.Set" => {
-                let was_on = self.is_on;
-                self.switch(params["on"] == true);
-                json!({"was_on": was_on})
-            }
-            "Switch.SetConfig" => {
-                self.stays_off = config["initial_state"] == "off";
-                self.timer_s = config["auto_off_delay"]
-                    .as_u64()
-                    .filter(|_| config["auto_off"] == true)
-                    .unwrap_or(0);
-                json!({"restart_required": false})
-            }
-            "Switch.GetConfig" => json!({
-                "id": 0, "initial_state": if self.stays_off { "off" } else { "restore_last" },
-                "auto_on": false, "auto_off": self.timer_s > 0, "auto_off_delay": self.timer_s,
-            }),
-            _ => {
-                json!({"id": 0, "output": self.is_on, "apower": self.watts, "aenergy": {"total": self.watt_hours}})
-            }
-        };
-        let topic = format!("{}/rpc", call["src"].as_str().unwrap_or_default());
-        self.publish(&topic, json!({"id": call["id"], "result": result}));
+    fn is_on(&self) -> bool {
+        self.plug.as_ref().is_some_and(|it| it.is_on)
     }
 
     fn hear(&mut self, topic: String, text: String) {
-        match self.kind.as_str() {
-            "tasmota" => self.tasmota(topic.rsplit('/').next().unwrap_or_default(), &text),
-            "shelly1" => self.shelly1(&text),
-            "shelly2" => self.shelly2(&serde_json::from_str(&text).unwrap_or_default()),
-            _ => {}
+        let mut answers = Vec::new();
+        if let Some(plug) = &mut self.plug {
+            let was_on = plug.is_on;
+            answers = plug.hear(&Message::new(&topic, &text));
+            if !plug.is_on {
+                self.cuts += usize::from(std::mem::take(&mut plug.watts) > 0);
+            } else if !was_on {
+                self.switched_on.push(Instant::now());
+            }
+        }
+        for answer in answers {
+            self.publish(&answer.topic, answer.payload);
         }
         self.heard.push((topic, text));
     }
@@ -157,16 +84,9 @@ fn serve_settings(listener: &TcpListener, state: &Weak<Mutex<State>>) {
                 .map_while(Result::ok)
                 .take_while(|it| !it.is_empty()),
         );
-        let value = |name: &str| {
-            head.split(['?', '&', ' '])
-                .find_map(|it| it.strip_prefix(name))
-        };
-        let mut it = lock(&state);
-        it.stays_off = value("default_state=") == Some("off");
-        it.timer_s = value("auto_off=")
-            .and_then(|it| it.parse().ok())
-            .unwrap_or(it.timer_s);
-        let body = json!({"default_state": if it.stays_off { "off" } else { "last" }, "auto_on": 0.0, "auto_off": it.timer_s});
+        let query = head.split(['?', ' ']).nth(2).unwrap_or_default();
+        let body = lock(&state).plug.as_mut().map(|it| it.set_by_http(query));
+        let body = body.unwrap_or_default();
         drop(write!(
             stream,
             "HTTP/1.1 200 OK\r\nconnection: close\r\n\r\n{body}"
@@ -174,24 +94,29 @@ fn serve_settings(listener: &TcpListener, state: &Weak<Mutex<State>>) {
     }
 }
 
+/// Where a kind of device says that it has come and gone, its words for that, and what it listens to.
+fn topics_of(kind: &str) -> (&'static str, [&'static str; 2], &'static [&'static str]) {
+    match kind {
+        "tasmota" => ("tele/@/LWT", ["Online", "Offline"], &["cmnd/@/#"]),
+        "shelly1" => (
+            "shellies/@/online",
+            ["true", "false"],
+            &["shellies/@/command", "shellies/@/relay/0/command"],
+        ),
+        "shelly2" => ("@/online", ["true", "false"], &["@/rpc"]),
+        "esphome" => ("@/reader", ["online", "offline"], &["@/result"]),
+        _ => (
+            "homeassistant/status",
+            ["online", "offline"],
+            &["homeassistant/#", "dctrl/#"],
+        ),
+    }
+}
+
 impl Device {
     pub(super) fn start(full_name: &str, port: u16, password: &str) -> Result<Self> {
         let (kind, name) = full_name.split_once(':').unwrap_or((full_name, ""));
-        let (presence, words, topics): (_, _, &[_]) = match kind {
-            "tasmota" => ("tele/@/LWT", ["Online", "Offline"], &["cmnd/@/#"]),
-            "shelly1" => (
-                "shellies/@/online",
-                ["true", "false"],
-                &["shellies/@/command", "shellies/@/relay/0/command"],
-            ),
-            "shelly2" => ("@/online", ["true", "false"], &["@/rpc"]),
-            "esphome" => ("@/reader", ["online", "offline"], &["@/result"]),
-            _ => (
-                "homeassistant/status",
-                ["online", "offline"],
-                &["homeassistant/#", "dctrl/#"],
-            ),
-        };
+        let (presence, words, topics) = topics_of(kind);
         let (presence, topics) = (
             presence.replace('@', name),
             Vec::from_iter(topics.iter().map(|it| it.replace('@', name))),
@@ -205,12 +130,17 @@ impl Device {
         let (client, mut connection) = Client::new(options, 100);
         connection.eventloop.network_options.set_tcp_nodelay(true);
         let listener = TcpListener::bind("127.0.0.1:0")?;
+        let device = dctrl_proto::workshop::Device::parse(full_name);
+        let mut plug = device.filter(|it| it.is_plug()).map(SimulatedPlug::new);
+        if let Some(plug) = &mut plug {
+            plug.address = listener.local_addr()?.to_string();
+        }
         let state = Arc::new(Mutex::new(State {
             kind: kind.to_owned(),
             name: name.to_owned(),
-            address: listener.local_addr()?.to_string(),
             client: Some(client.clone()),
-            timer_s: 9,
+            birth: (presence.clone(), words[0]),
+            plug,
             ..State::default()
         }));
         let weak = Arc::downgrade(&state);
@@ -279,17 +209,26 @@ impl Device {
         until(LIMIT, "the reader's answer", answer).await
     }
 
-    /// The tool draws so much, and has used so much more energy.
+    /// The tool draws so much, and has used so much more energy. The agent believes a sudden rise of
+    /// only a few watt-hours.
     pub fn draw(&self, watts: u32, more_watt_hours: u32) {
+        if let Some(plug) = &mut lock(&self.0).plug {
+            plug.watts = watts * u32::from(plug.is_on);
+            plug.count(u64::from(more_watt_hours) * 1_000, 0);
+        }
+    }
+
+    /// The plug loses its settings, and says that it has connected again.
+    pub fn erase(&self) {
         let mut state = lock(&self.0);
-        state.watts = watts * u32::from(state.is_on);
-        state.watt_hours += more_watt_hours;
+        state.plug.iter_mut().for_each(SimulatedPlug::erase);
+        state.publish(&state.birth.0, state.birth.1);
     }
 
     /// Whether its relay is closed.
     #[must_use]
     pub fn is_on(&self) -> bool {
-        lock(&self.0).is_on
+        lock(&self.0).is_on()
     }
 
     /// Waits until its relay is closed, or open.
@@ -338,11 +277,12 @@ impl Device {
         lock(&self.0).cuts
     }
 
-    /// Whether it stays off after a power cut, and the seconds of its timer.
+    /// Whether it stays off whatever happens to it, and the seconds of its timer.
     #[must_use]
     pub fn settings(&self) -> (bool, u64) {
         let state = lock(&self.0);
-        (state.stays_off, state.timer_s)
+        let plug = state.plug.as_ref();
+        plug.map_or((false, 0), |it| (it.withstands(&Mishap::ALL), it.timer_s()))
     }
 
     /// The last payload of the topic that ends like this.

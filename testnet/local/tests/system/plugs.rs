@@ -6,7 +6,7 @@ use std::{fs, io::Write};
 use anyhow::{Result, ensure};
 use dctrl_testnet::{
     Options, Process, prints, run, until,
-    workshop::{Broker, add_tool, fit, found_club, records, start_agent},
+    workshop::{Broker, Device, add_tool, fit, found_club, records, start_agent},
 };
 
 use crate::stage::{STEP_LIMIT, Stage};
@@ -66,6 +66,24 @@ async fn offers_no_device_of_the_door(stage: &Stage) -> Result<()> {
     .await
 }
 
+async fn ends_after_two_watt_hours(tool: &Device, reader: &Device) -> Result<()> {
+    // No plug could have drawn the first rise.
+    for (watts, watt_hours) in [(900, 1_500), (0, 2)] {
+        tool.draw(watts, watt_hours);
+        tool.is_polled().await?;
+    }
+    reader.tap(FOB).await;
+    tool.becomes(false).await
+}
+
+async fn is_set_up_again(plug: &Device) -> Result<()> {
+    plug.erase();
+    until(STEP_LIMIT, "an erased plug to be set up", async || {
+        Ok((plug.settings() == (true, 0)).then_some(()))
+    })
+    .await
+}
+
 #[tokio::test]
 #[ignore = "needs mosquitto; run by cargo xtask test"]
 async fn through_mosquitto_one_agent_serves_both_shellys_a_door_and_home_assistant() -> Result<()> {
@@ -94,6 +112,8 @@ async fn through_mosquitto_one_agent_serves_both_shellys_a_door_and_home_assista
     ensure!([saw, lathe, lock].map(|it| it.settings()) == [(true, 0), (true, 0), (true, 3)]);
 
     offers_no_device_of_the_door(&stage).await?;
+    is_set_up_again(saw).await?;
+    is_set_up_again(lathe).await?;
 
     // A device's password is good only for its own topics.
     lathe_reader.publish("cmnd/lock/POWER", "ON");
@@ -116,16 +136,13 @@ async fn through_mosquitto_one_agent_serves_both_shellys_a_door_and_home_assista
             .is_some_and(|it| it.contains("state_topic"))
     );
     for (tool, reader) in [(saw, saw_reader), (lathe, lathe_reader)] {
-        tool.draw(0, 1_500);
-        tool.is_polled().await?;
-        reader.tap(FOB).await;
-        tool.becomes(false).await?;
+        ends_after_two_watt_hours(tool, reader).await?;
     }
     until(STEP_LIMIT, "both sessions", async || {
         let sessions = records(&stage, "tool-session").await?;
         Ok((sessions
             .iter()
-            .filter(|it| it["used"]["watt_hours"] == 1_500)
+            .filter(|it| it["used"]["watt_hours"] == 2)
             .count()
             == 2)
             .then_some(()))
