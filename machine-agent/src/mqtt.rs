@@ -9,12 +9,16 @@ pub mod home_assistant;
 pub mod setup;
 pub mod simulated;
 
+use std::io::ErrorKind;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
 use std::time::Duration;
 
-use rumqttc::{Client, Event, LastWill, MqttOptions, Packet, QoS, SubscribeFilter};
+use rumqttc::{
+    Client, Event, LastWill, MqttOptions, Packet, QoS, SubscribeFilter, TlsConfiguration, TlsError,
+    Transport,
+};
 
 use crate::config::MqttConfig;
 
@@ -91,6 +95,12 @@ pub fn start(
     stop: Arc<AtomicBool>,
     deliver: impl Fn(Heard) -> bool + Send + 'static,
 ) -> Publisher {
+    let host = login.config.host.as_deref().unwrap_or_default();
+    if login.config.certificate.is_none() && !matches!(host, "localhost" | "127.0.0.1" | "::1") {
+        tracing::warn!(
+            "the connection to the broker is not encrypted: set `mqtt.certificate` and `mqtt.port`"
+        );
+    }
     let publisher = Publisher::default();
     let shared = publisher.clone();
     thread::spawn(move || {
@@ -124,6 +134,13 @@ fn serve(login: &Login, publisher: &Publisher, deliver: &dyn Fn(Heard) -> bool) 
     if let Some(password) = &config.password {
         options.set_credentials(&config.user, password);
     }
+    if let Some(file) = &config.certificate {
+        let tls = match dctrl_http::pinned::config(file, "mqtt.certificate") {
+            Ok(tls) => TlsConfiguration::Rustls(Arc::new(tls)),
+            Err(error) => return format!("`mqtt.certificate` cannot be read: {error}"),
+        };
+        options.set_transport(Transport::Tls(tls));
+    }
     let (client, mut connection) = Client::new(options, WAITING_MAX);
     connection.eventloop.network_options.set_tcp_nodelay(true);
     for event in connection.iter() {
@@ -149,6 +166,13 @@ fn serve(login: &Login, publisher: &Publisher, deliver: &dyn Fn(Heard) -> bool) 
             Err(rumqttc::ConnectionError::ConnectionRefused(_)) => {
                 return format!("the broker at {host} has refused `mqtt.user` or `mqtt.password`");
             }
+            Err(rumqttc::ConnectionError::Tls(TlsError::Io(error)))
+                if error.kind() == ErrorKind::InvalidData =>
+            {
+                return format!(
+                    "the broker at {host} has not shown the certificate in `mqtt.certificate`"
+                );
+            }
             // One text for all causes, so that an outage is reported once.
             Err(error) => {
                 tracing::debug!(%error, "the broker is lost");
@@ -160,4 +184,62 @@ fn serve(login: &Login, publisher: &Publisher, deliver: &dyn Fn(Heard) -> bool) 
         }
     }
     format!("the broker at {host}:{} does not answer", config.port)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::io::{Read, Write};
+    use std::net::TcpListener;
+    use std::path::Path;
+
+    use rumqttc::tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer, pem::PemObject};
+    use rumqttc::tokio_rustls::rustls::{ServerConfig, ServerConnection, StreamOwned, crypto};
+
+    use super::*;
+
+    /// Logs in at a broker that has the key in `folder`. Returns why that has failed, if it has.
+    fn log_in(folder: &Path, certificate: &Path) -> Option<String> {
+        let shown = CertificateDer::from_pem_file(folder.join("dctrl.crt")).unwrap();
+        let key = PrivateKeyDer::from_pem_file(folder.join("dctrl.key")).unwrap();
+        let tls = ServerConfig::builder_with_provider(Arc::new(crypto::ring::default_provider()));
+        let tls = tls.with_safe_default_protocol_versions().unwrap();
+        let tls = tls.with_no_client_auth().with_single_cert(vec![shown], key);
+        let tls = ServerConnection::new(Arc::new(tls.unwrap())).unwrap();
+        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        let config = serde_json::json!({
+            "host": "127.0.0.1", "port": listener.local_addr().unwrap().port(),
+            "certificate": certificate, "user": "agent", "password": "secret",
+            "home_assistant": false, "bits": "all", "reversed": false,
+        });
+        thread::spawn(move || {
+            let mut stream = StreamOwned::new(tls, listener.accept()?.0);
+            stream.read_exact(&mut [0])?;
+            // CONNACK
+            stream.write_all(&[0x20, 2, 0, 0])?;
+            stream.read_to_end(&mut Vec::new())
+        });
+        let login = Login {
+            config: serde_json::from_value(config).unwrap(),
+            client_id: "test".to_owned(),
+            topics: Vec::new(),
+            status_topic: "status".to_owned(),
+        };
+        let publisher = Publisher::default();
+        let why = serve(&login, &publisher, &|_| false);
+        publisher.0.lock().unwrap().is_none().then_some(why)
+    }
+
+    #[test]
+    fn with_a_certificate_the_agent_logs_in_only_at_the_broker_that_shows_it() {
+        let folders = [(); 2].map(|()| tempfile::tempdir().unwrap());
+        let [ours, other] = folders.each_ref().map(|it| it.path());
+        for folder in [ours, other] {
+            setup::add(folder, setup::AGENT).unwrap();
+        }
+        assert_eq!(log_in(ours, &ours.join("dctrl.crt")), None);
+        let why = log_in(other, &ours.join("dctrl.crt")).unwrap();
+        assert!(why.contains("has not shown the certificate"), "{why}");
+        let why = log_in(ours, &ours.join("missing.crt")).unwrap();
+        assert!(why.contains("cannot be read"), "{why}");
+    }
 }

@@ -378,7 +378,12 @@ pub const SCHEMA: &[Key] = &[
             max: 65_535,
         },
         "1883",
-        "The broker's port. The connection is not encrypted.",
+        "The broker's port. With `mqtt.certificate` it is usually 8883.",
+    ),
+    Key::optional(
+        "mqtt.certificate",
+        Kind::Path,
+        "A copy of the broker's certificate, such as /etc/mosquitto/dctrl.crt. The agent then uses TLS, and accepts no other certificate. Without it the connection is not encrypted.",
     ),
     Key::with_default(
         "mqtt.user",

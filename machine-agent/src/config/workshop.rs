@@ -1,5 +1,7 @@
 //! The settings for tools and for MQTT: the section `mqtt`, and the rows of `[[circuit]]`.
 
+use std::path::PathBuf;
+
 use dctrl_host::settings::{Key, Kind};
 use dctrl_proto::workshop::{Device, DeviceKind};
 use serde::Deserialize;
@@ -52,6 +54,7 @@ pub struct CircuitConfig {
 pub struct MqttConfig {
     pub host: Option<String>,
     pub port: u16,
+    pub certificate: Option<PathBuf>,
     pub user: String,
     pub password: Option<String>,
     pub home_assistant: bool,

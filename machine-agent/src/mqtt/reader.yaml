@@ -4,10 +4,11 @@ substitutions:
   name: "@NAME@"
 
 esphome:
-  name: ${name}
+  name: "@HOST@"
 
 esp32:
   board: esp32dev
+  framework: {type: esp-idf}
 
 wifi:
   ssid: !secret wifi_ssid
@@ -20,7 +21,8 @@ mqtt:
   broker: !secret mqtt_broker
   username: "@USER@"
   password: "@PASSWORD@"
-  topic_prefix: ${name}
+  # @TLS@
+  topic_prefix: "${name}"
   discovery: false
   discover_ip: false
   log_topic: null

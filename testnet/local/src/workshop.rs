@@ -52,10 +52,11 @@ impl Broker {
         // As root, it would become a user who cannot read this folder.
         let file = dir.join("conf.d/dctrl.conf");
         let own = format!("user root\nlistener {port} 127.0.0.1");
-        fs::write(
-            &file,
-            fs::read_to_string(&file)?.replace("listener 1883", &own),
-        )?;
+        let plain = fs::read_to_string(&file)?.replace("listener 1883", &own);
+        // The agent uses TLS, at the same port of another loopback address.
+        let tls = fs::read_to_string(dir.join("conf.d/dctrl-tls.conf"))?
+            .replace("listener 8883", &format!("listener {port} 127.0.0.2"));
+        fs::write(&file, plain + &tls)?;
         let mut broker = Self {
             dir,
             port,
@@ -97,7 +98,11 @@ impl Broker {
     #[must_use]
     pub fn settings(&self) -> String {
         let (port, password) = (self.port, &self.passwords[setup::AGENT]);
-        format!("[mqtt]\nhost = '127.0.0.1'\nport = {port}\npassword = '{password}'\n")
+        let certificate = self.dir.join("dctrl.crt");
+        format!(
+            "[mqtt]\nhost = '127.0.0.2'\nport = {port}\ncertificate = '{}'\npassword = '{password}'\n",
+            certificate.display()
+        )
     }
 
     /// Connects a simulated device with the settings that it has from the factory.

@@ -305,6 +305,8 @@ recorded-booking-length = Dieses Werkzeug kann für höchstens { $minutes } Minu
 recorded-booking-ahead = Dieses Werkzeug kann höchstens { $days } Tage im Voraus gebucht werden.
 recorded-broker-silent = der Broker unter { $address } antwortet nicht
 recorded-broker-refused = der Broker unter { $address } hat `mqtt.user` oder `mqtt.password` abgelehnt
+recorded-broker-certificate = der Broker unter { $address } hat nicht das Zertifikat aus `mqtt.certificate` vorgezeigt
+recorded-broker-certificate-unread = `mqtt.certificate` lässt sich nicht lesen: { $why }
 recorded-lock-plug = { $id } antwortet nicht oder hat seinen Timer nicht bestätigt
 
 ## A member's copy of their data

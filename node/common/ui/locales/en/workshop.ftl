@@ -305,6 +305,8 @@ recorded-booking-length = This tool can be booked for up to { $minutes } minutes
 recorded-booking-ahead = This tool can be booked up to { $days } days ahead.
 recorded-broker-silent = the broker at { $address } does not answer
 recorded-broker-refused = the broker at { $address } has refused `mqtt.user` or `mqtt.password`
+recorded-broker-certificate = the broker at { $address } has not shown the certificate in `mqtt.certificate`
+recorded-broker-certificate-unread = `mqtt.certificate` cannot be read: { $why }
 recorded-lock-plug = { $id } does not answer, or has not confirmed its timer
 
 ## A member's copy of their data
