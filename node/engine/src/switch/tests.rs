@@ -270,5 +270,7 @@ fn a_voter_on_another_disk_counts_as_absent_and_knows_who_is_ahead_of_it() {
         }
         restored.receive(now, keys[1], message).unwrap();
     }
-    assert_eq!(restored.peers.all[&keys[1]].claimed_height(), 8);
+    let peer = &restored.peers.all[&keys[1]];
+    assert!(peer.final_height < 8);
+    assert_eq!(peer.claimed_height(), 8);
 }

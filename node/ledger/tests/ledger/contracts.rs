@@ -8,8 +8,8 @@ use dctrl_ledger::audience::Reader;
 use dctrl_ledger::{query, verify_contract};
 use dctrl_proto::action::{Payload, encoded_body};
 use dctrl_proto::v1::{
-    Contract, ContractDecline, ContractPropose, ContractReply, ContractState, GetContractRequest,
-    KeyLimits, ListContractsRequest, MailKind, RefusalCode,
+    Contract, ContractPropose, ContractReply, ContractState, GetContractRequest, KeyLimits,
+    ListContractsRequest, MailKind, RefusalCode,
 };
 use prost::Message;
 use serde_json::{Value, json};
@@ -142,15 +142,17 @@ fn it_binds_when_all_have_signed_the_same_text_and_changes_only_by_a_new_version
 
 #[test]
 fn the_cost_of_an_action_covers_reading_a_long_contract() {
-    let mut all = two_sites();
-    let long = |text: &str| hosting(json!({"text": text.repeat(24_000)}));
-    let id = all.agree(&[BOB, OPERATOR], "", long("a"));
-    all.offer(BOB, &id, long("b"));
     // A refused action writes nothing that would pay for the read.
-    let stale = json!({"contract_id": id, "version": 1, "reason": "No."});
-    let stale: ContractDecline = serde_json::from_value(stale).unwrap();
-    let stale = all.action(OPERATOR, &stale);
-    assert!(all.block(&[stale])[0].refusal.is_some());
+    let [short, long] = [1, 24_000].map(|length| {
+        let mut all = two_sites();
+        let terms = |text: &str| hosting(json!({"text": text.repeat(length)}));
+        let id = all.agree(&[BOB, OPERATOR], "", terms("a"));
+        all.offer(BOB, &id, terms("b"));
+        let stale = json!({"contract_id": id, "version": 1, "reason": "No."});
+        assert_ne!(all.says(OPERATOR, "contract.decline", &stale), "");
+        all.last.unwrap().work
+    });
+    assert!(long > short, "{long} {short}");
 }
 
 /// Terms, and the rule and the field that refuse them.

@@ -65,9 +65,13 @@ fn many_doors_of_a_large_club_get_their_lists_over_several_blocks() {
 fn the_cost_of_reviewing_a_fob_covers_many_doors() {
     let mut all = hall(NEWEST);
     let doors = Vec::from_iter((0..60).map(|number| format!("door-{number}")));
+    for (id, parent) in [("wing", "hall"), ("floor", "wing"), ("room", "floor")] {
+        let site = json!({"site": {"id": id, "name": id, "parent": parent}});
+        all.does_all(OPERATOR, "site.set", once(site));
+    }
     let machines = (100..)
         .zip(&doors)
-        .map(|(seed, id)| machine(id, seed, "hall"));
+        .map(|(seed, id)| machine(id, seed, "room"));
     all.does_all(OPERATOR, "machine.set", machines);
     let set =
         |id| json!({"machine_id": id, "name": "Door", "roles": ["treasurer"], "offline_hours": 24});
