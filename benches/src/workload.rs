@@ -162,6 +162,7 @@ fn action<P: Payload>(signer: &str, cluster: &[u8; 32], number: u16, payload: &P
         signature: key.sign(&action::signing_bytes(&body)).0.to_vec(),
         key: key.public_key().0.to_vec(),
         body,
+        received_at_ms: 0,
     };
     action.encode_to_vec()
 }

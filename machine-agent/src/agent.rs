@@ -81,6 +81,8 @@ pub(crate) enum Event {
     Device(dctrl_proto::workshop::Device, Vec<workshop::plug::Signal>),
     /// The time at a node that has refused an action as expired.
     NodeClock(u64),
+    /// A sign of life was not enough for the nodes.
+    Submitted,
     /// Every node has refused this machine's key.
     Refused,
     Tick,
@@ -228,6 +230,7 @@ impl Agent {
     pub fn run(mut self) -> Result<(), AgentError> {
         self.phase.enter("actuator");
         let outcome = self.serve();
+        self.say_goodbye();
         self.stop.store(true, Ordering::Relaxed);
         self.threads.wake_follow.wake();
         let safe = self.actuator.make_safe();
@@ -314,6 +317,12 @@ impl Agent {
             // An interlock holds before the next order is checked.
             self.self_test()?;
             self.sell()?;
+            if let Some(screen) = self.screen.as_ref().map(|it| &it.screen_state) {
+                self.machine.abandon(screen.abandoned());
+                if self.machine.lacks_quorum(clock::now()) && !screen.is_stalled() {
+                    screen.stalled(None);
+                }
+            }
             let is_stalled = self.screen.iter().any(|it| it.screen_state.is_stalled());
             let is_silent = self.entrance.iter().any(|it| it.doorkeeper.is_silent());
             self.machine.awaits_frame(is_stalled || is_silent);
@@ -349,6 +358,7 @@ impl Agent {
             Event::Broker(heard) => self.on_broker(heard)?,
             Event::Device(device, signals) => self.on_device(&device, signals)?,
             Event::NodeClock(time_ms) => self.machine.on_node_clock(clock::now(), time_ms),
+            Event::Submitted => self.machine.on_submitted(clock::now()),
             Event::Refused => self
                 .screen
                 .iter()
@@ -419,6 +429,10 @@ impl Agent {
                 let end = self.actuator.pulse(&pulse, self.phase.cut());
                 dctrl_host::crash::point("agent.after_pulse");
                 tracing::info!(outcome = end.outcome.as_str_name(), "the pulse is over");
+                // Before the receipt, which would bring the next order.
+                if self.stop.load(Ordering::Relaxed) {
+                    self.say_goodbye();
+                }
                 return Ok(Some(Input::Pulsed(end)));
             }
             Effect::ReadLatch => return Ok(Some(Input::Latched(self.actuator.latch()))),
@@ -427,6 +441,14 @@ impl Agent {
             Effect::Alarm(text) => tracing::error!("{text}"),
         }
         Ok(None)
+    }
+
+    fn say_goodbye(&mut self) {
+        for effect in self.machine.stop(clock::now()) {
+            if let Effect::Send(sending) = effect {
+                self.send(sending);
+            }
+        }
     }
 
     fn send(&self, sending: crate::machine::Sending) {

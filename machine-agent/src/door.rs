@@ -94,6 +94,8 @@ pub struct Doorkeeper {
     signs_ms: (u64, u64),
     /// Whether the list says that the door is open to everyone now; unknown before the first time.
     is_to_be_unlocked: Option<bool>,
+    /// It has heard of that only when whoever asked may have left.
+    is_late: bool,
     is_pressed: bool,
     contact: Contact,
 }
@@ -113,6 +115,7 @@ impl Doorkeeper {
             is_for_the_next: false,
             signs_ms: (0, 0),
             is_to_be_unlocked: None,
+            is_late: false,
             // A button that is stuck, or wired the wrong way round, opens nothing at each start.
             is_pressed: true,
             contact: Contact::new(has_exit_button, times.held_ms),
@@ -134,7 +137,20 @@ impl Doorkeeper {
     /// Whether the door is open to everyone.
     #[must_use]
     pub fn is_unlocked(&self) -> bool {
-        self.is_to_be_unlocked == Some(true) && self.times.can_stay_unlocked
+        self.is_to_be_unlocked == Some(true) && self.times.can_stay_unlocked && !self.is_late
+    }
+
+    /// Says whether the next list's opening to everyone has come too late to be followed.
+    pub fn set_late(&mut self, is_late: bool) {
+        if std::mem::replace(&mut self.is_late, is_late) != is_late {
+            self.is_to_be_unlocked = None;
+        }
+    }
+
+    /// What [`Self::set_late`] has said.
+    #[must_use]
+    pub fn is_late(&self) -> bool {
+        self.is_late
     }
 
     /// Whether nothing is due soon.

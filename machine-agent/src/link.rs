@@ -15,7 +15,8 @@ use std::time::{Duration, Instant};
 use dctrl_client::follow::{
     FollowError, Follower, FollowerConfig, NodeEndpoint, Position, RpcClient, RpcError, discovery,
 };
-use dctrl_proto::action::{Tag, has_tag};
+use dctrl_proto::action::{Payload, Tag, has_tag};
+use dctrl_proto::v1::MachineHeartbeat;
 
 use crate::agent::Event;
 use crate::machine::{LogPosition, Sending};
@@ -173,7 +174,7 @@ impl Heartbeats {
 }
 
 /// Submits actions to an RPC socket until nobody can send any more. Behind a stop only
-/// what the last vend had to say goes out, and not for long.
+/// the goodbye and what the last vend had to say go out, and not for long.
 pub(crate) fn submit(
     rpc: RpcClient,
     actions: Receiver<Sending>,
@@ -187,7 +188,9 @@ pub(crate) fn submit(
             if stop.load(Ordering::Relaxed) {
                 let until = *farewell.get_or_insert_with(|| Instant::now() + FAREWELL);
                 timeout = until.saturating_duration_since(Instant::now());
-                if timeout.is_zero() || !has_tag(sending.name, Tag::AnswersOrder) {
+                let is_goodbye =
+                    sending.name == MachineHeartbeat::NAME && sending.sign_of_life.is_none();
+                if timeout.is_zero() || !(is_goodbye || has_tag(sending.name, Tag::AnswersOrder)) {
                     continue;
                 }
             }
@@ -198,6 +201,7 @@ pub(crate) fn submit(
                     Route::SameNode => {}
                     Route::NextNode => another = true,
                 }
+                drop(events.try_send(Event::Submitted));
             }
             if another {
                 rpc.prefer_next();

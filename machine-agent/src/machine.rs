@@ -190,6 +190,10 @@ pub struct Machine {
     /// The machine's status, and the position at which it was reported.
     status: Option<(Position, v1::Machine)>,
     readiness: Result<(), String>,
+    /// The agent is ending, and starts nothing more.
+    is_stopping: bool,
+    /// The vend whose buyer has been told that it did not work.
+    abandoned: Option<String>,
     lost: bool,
     latch_wanted: bool,
     pulse_end_ms: Option<u64>,
@@ -227,6 +231,8 @@ impl Machine {
             caught_up: None,
             status: None,
             readiness: Err("the self-test has not run yet".to_owned()),
+            is_stopping: false,
+            abandoned: None,
             lost: false,
             pulse_end_ms: None,
             receipt_retry: Retry::default(),
@@ -289,6 +295,22 @@ impl Machine {
         out
     }
 
+    /// No order is carried out for this vend, because its buyer has been told that it did not work.
+    pub fn abandon(&mut self, vend_id: Option<String>) {
+        self.abandoned = vend_id;
+    }
+
+    /// The agent is about to end: says so, so that nothing more is sold.
+    pub fn stop(&mut self, now: Now) -> Vec<Effect> {
+        let mut out = Vec::new();
+        if !std::mem::replace(&mut self.is_stopping, true) {
+            self.readiness = Err("its agent was stopped".to_owned());
+            self.beat.at_once();
+            self.beat(now, &mut out);
+        }
+        out
+    }
+
     /// Journals a report and decides nothing.
     pub fn keep(&mut self, report: Report) -> Vec<Effect> {
         let mut out = Vec::new();
@@ -316,6 +338,9 @@ impl Machine {
     }
 
     fn on_ready(&mut self, result: Result<(), String>) {
+        if self.is_stopping {
+            return;
+        }
         if self.readiness != result {
             self.beat.now();
         }
@@ -328,6 +353,7 @@ impl Machine {
             self.beat.renew_at_ms = 0;
         }
         self.floor_ms = self.floor_ms.max(frame.body.time_ms);
+        self.beat.unanswered_since_ms = None;
         match frame.body.event {
             Some(Event::Order(order)) => {
                 let held = OrderInHand {
@@ -372,6 +398,10 @@ impl Machine {
         }
         self.on_applied(&status.last_receipt_hash, out);
         self.on_reported(status.incarnation, status.last_report_number, out);
+        // What an earlier run said when it stopped can be ordered after this run's first heartbeat.
+        if !status.ready && self.caught_up.is_some() && self.not_ready().is_none() {
+            self.beat.now();
+        }
         self.status = Some((reported_at, status));
     }
 

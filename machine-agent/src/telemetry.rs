@@ -163,6 +163,7 @@ impl Recorder {
             key: self.identity.public_key().to_vec(),
             signature: self.identity.sign(&signing_bytes(&body)).to_vec(),
             body,
+            received_at_ms: 0,
         });
         let (chain, mut last) = (&self.chain, None);
         // Only some of the nodes may be in the chain.

@@ -77,10 +77,10 @@ fn row(
         let all = variants(declared, field)?.into_iter();
         Ok::<_, String>(Vec::from_iter(all.map(|one| format!("{kind}::{one}"))).join(", "))
     };
-    let since_rules = match declared.get_field_by_name("since_rules").as_deref() {
-        Some(Value::U32(number)) => *number,
-        _ => 0,
-    };
+    let [since_rules, wait_s] = ["since_rules", "wait_s"].map(|field| {
+        let value = declared.get_field_by_name(field);
+        value.and_then(|it| it.as_u32()).unwrap_or(0)
+    });
     let is_trace = declared.get_field_by_name("is_trace").as_deref() == Some(&Value::Bool(true));
     let has_personal_texts = crate::texts::check_action(message)?;
     let description = format!(
@@ -89,11 +89,12 @@ fn row(
          permission: Permission::{permission},\n        \
          since_rules: {since_rules},\n        summary: {summary:?},\n        example: {example:?},\n        \
          open_to: &[{open_to}], tags: &[{tags}], readers: {readers},\n        \
-         is_trace: {is_trace},\n        has_personal_texts: {has_personal_texts},\n        \
+         wait_ms: {wait_ms}, is_trace: {is_trace},\n        has_personal_texts: {has_personal_texts},\n        \
          texts: crate::payload::texts::<crate::v1::{payload}>,\n        \
          decode: crate::payload::decode::<crate::v1::{payload}>,\n        \
          encode: crate::payload::encode::<crate::v1::{payload}>,\n    }},\n",
         name = text("name")?,
+        wait_ms = wait_s * 1000,
         roles = list("signers", "Role")?,
         open_to = list("open_to", "Restricted")?,
         tags = list("tags", "Tag")?,

@@ -33,6 +33,32 @@ pub fn action_id(action: &SignedAction) -> [u8; 32] {
     id
 }
 
+impl SignedAction {
+    /// When a node first received it, or else `now_ms`.
+    #[must_use]
+    pub fn received_ms(&self, now_ms: u64) -> u64 {
+        match self.received_at_ms {
+            0 => now_ms,
+            at_ms => at_ms.min(now_ms),
+        }
+    }
+
+    /// The bytes that a node which receives it now gives to consensus. `name` is the one in its body.
+    #[must_use]
+    pub fn stamped(&self, name: &str, now_ms: u64) -> Vec<u8> {
+        let waits = known(name, NEWEST).is_some_and(|it| it.wait_ms > 0);
+        let received_at_ms = if waits { self.received_ms(now_ms) } else { 0 };
+        if received_at_ms == self.received_at_ms {
+            return self.encode_to_vec();
+        }
+        let stamped = Self {
+            received_at_ms,
+            ..self.clone()
+        };
+        stamped.encode_to_vec()
+    }
+}
+
 pub use crate::v1::action_options::{Restricted, Retention, Role, Tag};
 pub use crate::v1::text_options::Readers;
 
@@ -75,6 +101,8 @@ pub struct Description {
     pub summary: &'static str,
     /// An example payload in JSON.
     pub example: &'static str,
+    /// How long a person waits for the motor, lock or relay that it moves; 0 if it moves none.
+    pub wait_ms: u64,
     /// Whether its receipt expires after the retention time of the signer's club.
     pub is_trace: bool,
     /// Whether it has fields that are encrypted before it is signed.
@@ -101,6 +129,12 @@ impl Description {
     #[must_use]
     pub fn needs_wallet(&self) -> bool {
         self.tags.contains(&Tag::NeedsWallet)
+    }
+
+    /// Whether somebody asks for a movement with it, so that it happens at once or not at all.
+    #[must_use]
+    pub fn is_urgent(&self) -> bool {
+        self.wait_ms > 0 && !self.tags.contains(&Tag::ReportsPayment)
     }
 
     /// The fields that people fill in.

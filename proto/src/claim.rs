@@ -33,7 +33,7 @@ impl ClaimKey {
         self.0.public_key().as_ref().to_vec()
     }
 
-    /// Signs [`redeem_bytes`] or [`refund_bytes`].
+    /// Signs [`redeem_bytes`], [`refund_bytes`] or [`call_bytes`].
     #[must_use]
     pub fn sign(&self, bytes: &[u8]) -> Vec<u8> {
         self.0.sign(bytes).as_ref().to_vec()
@@ -55,6 +55,12 @@ pub fn refund_bytes(cluster: &[u8], vend_id: &str, sats: Sats, address: &str) ->
     let sats = sats.0.to_be_bytes();
     let fields = [cluster, vend_id.as_bytes(), &sats, address.as_bytes()];
     parts(b"dctrl/claim-refund/1\0", &fields)
+}
+
+/// What the claim key signs to have the product of `vend_id` come out.
+#[must_use]
+pub fn call_bytes(cluster: &[u8], vend_id: &str) -> Vec<u8> {
+    parts(b"dctrl/claim-call/1\0", &[cluster, vend_id.as_bytes()])
 }
 
 /// Each part with its length before it, so that no two lists give equal bytes.

@@ -60,6 +60,7 @@ pub mod refusal;
 mod restock;
 pub mod roster;
 mod sats;
+pub mod sellable;
 pub mod server;
 pub mod side;
 pub mod site;

@@ -34,6 +34,10 @@ macro_rules! changes {
 changes! {
     4 CodedRefusals: "A receipt holds a refusal's code, field and arguments, and its words are looked up when it is shown."
     4 DeclaredCosts: "An action costs what it declares, plus the rows that it writes and scans."
+    4 NothingMovesLate: "A motor, lock or relay moves only while the person can be expected to wait. Otherwise the action is refused, the buyer is credited, or the product waits to be called."
+    4 OnlyWhatCanBeDelivered: "A machine that leaves an order unanswered takes no more, and a slot that fails twice in a row goes off sale."
+    4 QuotesHoldNothing: "A unit is held only once its price is paid or on its way, and unpaid quotes give way when it is gone."
+    4 MachineIncidents: "The people in charge of a machine are told when something stops working, and when it works again."
 }
 
 impl Change {

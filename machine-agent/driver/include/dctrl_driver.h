@@ -56,7 +56,8 @@ struct dctrl_driver {
 enum dctrl_outcome {
     DCTRL_DISPENSED = 0,
     DCTRL_FAILED = 1, /* Certainly nothing came out, and nothing will. */
-    DCTRL_UNKNOWN = 2
+    DCTRL_UNKNOWN = 2,
+    DCTRL_JAMMED = 3 /* As DCTRL_FAILED, but the machine has tried, so the slot may be at fault. */
 };
 
 /* Serves the agent until it is gone. Returns the exit code. */

@@ -91,7 +91,7 @@ static bool on_vend(struct cashless *device, const struct block *command) {
     case CANCEL:
         if (!in_session || (approved && !is_pending(device, VEND_APPROVED))) return false;
         sale_withdraw(true);
-        sale_result("the machine cancelled");
+        sale_result(DCTRL_FAILED, "the machine cancelled");
         deny(device);
         return true;
     case SUCCESS:
@@ -99,7 +99,8 @@ static bool on_vend(struct cashless *device, const struct block *command) {
         if (!approved) return device->state == SESSION_IDLE;
         device->state = SESSION_IDLE;
         device->pending = NOTHING;
-        sale_result(command->bytes[1] == SUCCESS ? NULL : "the machine says that nothing came out");
+        if (command->bytes[1] == SUCCESS) sale_result(DCTRL_DISPENSED, NULL);
+        else sale_result(DCTRL_JAMMED, "the machine says that nothing came out");
         return true;
     case COMPLETE:
         if (!in_session) return is_pending(device, END_SESSION);

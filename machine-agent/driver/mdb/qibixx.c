@@ -106,12 +106,12 @@ static bool hear_reader(const char *line) {
     const char *request = after(line, "c,STATUS,VEND,");
     if (request) return hear_request(request);
     if (strcmp(line, "c,VEND,SUCCESS") == 0) {
-        sale_result(NULL);
+        sale_result(DCTRL_DISPENSED, NULL);
     } else if (strcmp(line, "c,ERR,VEND 3") == 0) {
-        sale_result("the machine says that nothing came out");
+        sale_result(DCTRL_JAMMED, "the machine says that nothing came out");
     } else if (strcmp(line, "c,ERR,VEND 1") == 0) {
         sale_withdraw(true);
-        sale_result("the machine cancelled");
+        sale_result(DCTRL_FAILED, "the machine cancelled");
         if (adapter.state == REQUESTED) enter(ENDING);
     } else if (strcmp(line, "c,ERR,VEND 5") == 0 || strcmp(line, "c,STATUS,INACTIVE") == 0) {
         sale_end_session("the machine was reset during the vend");

@@ -118,10 +118,10 @@ void sale_withdraw(bool by_buyer) {
     update_prompt();
 }
 
-void sale_result(const char *failure) {
+void sale_result(enum dctrl_outcome outcome, const char *failure) {
     if (sale.order != APPROVED) return;
     if (failure) sale.sold = NULL;
-    end_order(failure ? DCTRL_FAILED : DCTRL_DISPENSED, failure);
+    end_order(outcome, failure);
 }
 
 /* An order that was not approved gets another session while it has time. */

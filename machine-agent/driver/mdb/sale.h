@@ -17,7 +17,7 @@ enum verdict sale_verdict(void);
 /* The machine no longer waits for a verdict. */
 void sale_withdraw(bool by_buyer);
 /* The machine says how the approved vend ended: NULL, or why nothing came out. */
-void sale_result(const char *failure);
+void sale_result(enum dctrl_outcome outcome, const char *failure);
 /* The session is over. If an approved vend has no result yet, it is unknown for this reason. */
 void sale_end_session(const char *reason);
 void sale_for_cash(unsigned item);

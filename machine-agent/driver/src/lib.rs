@@ -107,6 +107,8 @@ pub enum Vended {
     Dispensed,
     /// It is certain that nothing came out. Holds the reason.
     Failed(String),
+    /// The machine has tried, and it is certain that nothing came out. Holds the reason.
+    Jammed(String),
     /// The goods may or may not have come out. Holds the reason.
     Unknown(String),
 }

@@ -110,6 +110,7 @@ fn parse(kind: u8, body: &[u8]) -> Option<Report> {
         (3, fault) => Report::Event(Event::Health(Err(text(fault)))),
         (4, _) => Report::Event(Event::CashOut { minor: amount()? }),
         (5, [0, ..]) => Report::Vended(Vended::Dispensed),
+        (5, [3, reason @ ..]) => Report::Vended(Vended::Jammed(text(reason))),
         (5, [1, reason @ ..]) => Report::Vended(Vended::Failed(text(reason))),
         (5, [2, reason @ ..]) => Report::Vended(Vended::Unknown(text(reason))),
         (6, _) => Report::Event(Event::CashIn {

@@ -19,6 +19,10 @@ impl DriverActuator {
         match self.driver.vend(&pulse.slot, self.timeout) {
             Vended::Dispensed => pulsed(None),
             Vended::Failed(why) => failed(why),
+            Vended::Jammed(why) => PulseEnd {
+                pulses: 1,
+                ..failed(why)
+            },
             Vended::Unknown(why) => unknown(why),
         }
     }

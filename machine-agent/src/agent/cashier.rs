@@ -14,8 +14,6 @@ use crate::clock;
 use crate::config::Config;
 use crate::machine::Report;
 
-/// Later, change would fall for somebody else: it stays owed.
-const CHANGE_LIFE_MS: u64 = 90_000;
 /// Behind more reports than this, a coin would wait too long.
 const BACKLOG_MAX: usize = 16;
 
@@ -89,7 +87,7 @@ impl Agent {
         };
         if let Some(Event::Change(order)) = &frame.body.event
             && order.currency == cashier.currency
-            && self.machine.is_fresh(clock::now(), frame, CHANGE_LIFE_MS)
+            && self.machine.is_fresh(clock::now(), frame)
         {
             cashier
                 .driver

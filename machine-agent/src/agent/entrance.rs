@@ -13,12 +13,11 @@ use crate::door::memory::Memory;
 use crate::door::{CONTACT, Doorkeeper, EXIT, Effect, Input, Times};
 use crate::machine::Report;
 
-/// Whoever has opened by phone waits no longer.
-pub(super) const ORDER_LIFE_MS: u64 = 15_000;
-
 /// The name under which the switch is reported.
 const LOCK: &str = "open-to-everyone";
 const CANNOT_STAY_UNLOCKED: &str = "it stays locked: if its lock is made for continuous power, set door.can_stay_unlocked = true in the agent's settings";
+
+const TOO_LATE: &str = "it stays locked: it heard too late that it was to be open to everyone";
 
 pub(super) struct Entrance {
     pub(super) doorkeeper: Doorkeeper,
@@ -62,6 +61,7 @@ impl Entrance {
             None,
             Input::Exit(exit.is_some_and(|row| row.line.is_some())),
         );
+        doorkeeper.set_late(list.iter().any(|it| !memory.may_unlock(it)));
         doorkeeper.step(0, None, list.map_or(Input::Tick, Input::List));
         Ok(Some(Self {
             doorkeeper,
@@ -95,11 +95,15 @@ impl Agent {
         let Some(entrance) = &mut self.entrance else {
             return Ok(());
         };
-        let is_fresh = self.machine.is_fresh(clock::now(), frame, ORDER_LIFE_MS);
+        let is_fresh = self.machine.is_fresh(clock::now(), frame);
         let input = match &frame.body.event {
             Some(Event::DoorList(list))
                 if entrance.memory.keep(frame).map_err(AgentError::Memory)? =>
             {
+                if self.machine.is_before(clock::now(), list.unlock_by_ms) {
+                    (entrance.memory.note_unlocking(list)).map_err(AgentError::Memory)?;
+                }
+                (entrance.doorkeeper).set_late(!entrance.memory.may_unlock(list));
                 Input::List(list.clone())
             }
             // The nonce of an access request shows by itself that its answer is fresh.
@@ -187,6 +191,7 @@ impl Agent {
             screen.screen_state.show_unlocked(is_unlocked);
         }
         let words = match (is_wanted, is_unlocked) {
+            (true, false) if self.entrance.iter().any(|it| it.doorkeeper.is_late()) => TOO_LATE,
             (true, false) => CANNOT_STAY_UNLOCKED,
             (_, true) => "open to everyone",
             (false, false) => "not open to everyone",

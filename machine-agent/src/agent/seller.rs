@@ -59,6 +59,9 @@ impl Agent {
         for (_, lines) in offline::waiting(self.machine.durable().reports.iter()) {
             screen.screen_state.count_sold(lines);
         }
+        for report in &self.machine.durable().reports {
+            screen.screen_state.count_failure(&report.jammed_slot);
+        }
     }
 
     fn announce_allowance(&mut self) {
@@ -173,8 +176,17 @@ impl Agent {
         if end.outcome == Outcome::Dispensed {
             return Ok(Ok(amount));
         }
+        let jammed_slot = if end.pulses > 0 {
+            pulse.slot
+        } else {
+            String::new()
+        };
+        if let Some(screen) = &self.screen {
+            screen.screen_state.count_failure(&jammed_slot);
+        }
         self.report([Report {
             undone_sale_id: sale_id.to_owned(),
+            jammed_slot,
             ..report
         }])?;
         Ok(Err(t!("seller-it-did-not-come")))

@@ -11,7 +11,6 @@ use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{MachineId, Passage, ToolList};
 use dctrl_proto::workshop::{Device, DeviceKind, Refused};
 
-use super::entrance::ORDER_LIFE_MS;
 use super::{Agent, AgentError};
 use crate::clock;
 use crate::config::{CircuitConfig, Config};
@@ -114,9 +113,7 @@ impl Agent {
             {
                 self.at_tools(Input::List(list.clone()))
             }
-            Some(Event::ToolOrder(order))
-                if self.machine.is_fresh(clock::now(), frame, ORDER_LIFE_MS) =>
-            {
+            Some(Event::ToolOrder(order)) if self.machine.is_fresh(clock::now(), frame) => {
                 self.at_tools(Input::Order(order.clone()))
             }
             _ => Ok(()),

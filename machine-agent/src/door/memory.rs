@@ -19,6 +19,7 @@ use crate::clock::Now;
 use crate::machine::TimeBase;
 
 const LIST_FILE: &str = "door-list";
+const UNLOCKING_FILE: &str = "unlocking";
 const TIME_FILE: &str = "door-time";
 const KEPT: Replacement = Replacement {
     mode: 0o600,
@@ -128,6 +129,22 @@ impl Memory {
             None => KEPT.write(&folder.join(TIME_FILE), b"")?,
         }
         Ok((memory, frame.map(|frame| frame.body)))
+    }
+
+    /// Notes that the door has heard in time that this list opens it to everyone.
+    ///
+    /// # Errors
+    /// The folder cannot be written.
+    pub fn note_unlocking(&self, list: &DoorList) -> io::Result<()> {
+        let bytes = list.unlock_by_ms.to_be_bytes();
+        KEPT.write(&self.folder.join(UNLOCKING_FILE), &bytes)
+    }
+
+    /// Whether the door may follow this list's opening to everyone, in this run or after a restart.
+    #[must_use]
+    pub fn may_unlock(&self, list: &DoorList) -> bool {
+        let noted = fs::read(self.folder.join(UNLOCKING_FILE)).unwrap_or_default();
+        list.unlock_by_ms == 0 || noted == list.unlock_by_ms.to_be_bytes()
     }
 
     /// The stored frame, once, if `next` shows that its block was lost in a recovery.

@@ -60,6 +60,7 @@ impl Bench {
         self.step(Input::Order(DoorOrder {
             nonce,
             verdict: verdict.into(),
+            expires_at_ms: 0,
         }))
     }
 
@@ -212,6 +213,14 @@ fn a_kept_list_counts_only_as_it_was_signed_for_this_door_and_no_older_one_repla
     assert!(!open("front").0.keep(&older).unwrap());
     assert_eq!((open("front").1, open("back").1), (Some(list()), None));
 
+    let unlocking = |unlock_by_ms| DoorList {
+        unlock_by_ms,
+        ..list()
+    };
+    open("front").0.note_unlocking(&unlocking(5)).unwrap();
+    let may_unlock = |by_ms| open("front").0.may_unlock(&unlocking(by_ms));
+    assert_eq!([5, 6].map(may_unlock), [true, false]);
+
     let file = folder.path().join("door-list");
     let mut bytes = std::fs::read(&file).unwrap();
     let at = bytes.windows(8).position(|some| some == [3; 8]).unwrap();
@@ -279,7 +288,9 @@ fn a_door_that_is_open_to_everyone_raises_no_alarm_and_locks_by_itself() {
     without_time.time_ms = None;
     let mut with_plain_strike = Bench::new(true);
     with_plain_strike.door.times.can_stay_unlocked = false;
-    for mut bench in [without_time, with_plain_strike] {
+    let mut too_late = Bench::new(true);
+    too_late.door.set_late(true);
+    for mut bench in [without_time, with_plain_strike, too_late] {
         bench.step(unlocked());
         assert!(!bench.is_open());
     }

@@ -122,6 +122,9 @@ pub struct Report {
     /// The slot from which the machine has sold a unit by itself.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub sold_slot: String,
+    /// The slot whose motor has turned in vain for an offline sale.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub jammed_slot: String,
     /// What has happened in the workshop.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub tool: Option<Box<dctrl_proto::v1::ToolReport>>,

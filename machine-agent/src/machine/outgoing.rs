@@ -32,6 +32,10 @@ const TEXT_BYTES_MAX: usize = 200;
 
 /// Least pause between heartbeats, whatever asks for one.
 const BEAT_PAUSE_MS: u64 = 1_000;
+/// A heartbeat that nothing answers is sent to another node after this time. After the second time,
+/// the federation is taken to have no quorum.
+const BEAT_AGAIN_MS: u64 = 4_000;
+const NO_QUORUM_MS: u64 = 10_000;
 /// First and longest pause before something is said again.
 const RETRY_MS: u64 = 1_000;
 const RETRY_MS_MAX: u64 = 30_000;
@@ -42,6 +46,8 @@ pub(super) struct Beat {
     last_ms: Option<u64>,
     /// The last one that was meant to be ordered.
     submitted_ms: Option<u64>,
+    /// When the first one was submitted that no certified frame has followed.
+    pub(super) unanswered_since_ms: Option<u64>,
     wanted: bool,
     /// The door or the screen doubts that the federation works, until a certified frame comes.
     awaits_frame: bool,
@@ -69,7 +75,13 @@ impl Beat {
         let Some(last) = self.last_ms else {
             return true;
         };
-        let pause = if self.wanted { BEAT_PAUSE_MS } else { every_ms };
+        let is_doubted =
+            (self.unanswered_since_ms).is_some_and(|ms| now.boot_ms < ms + NO_QUORUM_MS);
+        let pause = match (self.wanted, is_doubted) {
+            (true, _) => BEAT_PAUSE_MS,
+            (false, true) => every_ms.min(BEAT_AGAIN_MS),
+            (false, false) => every_ms,
+        };
         now.boot_ms >= last + pause
     }
 }
@@ -163,7 +175,19 @@ impl Machine {
 
     /// While this is set, every heartbeat is submitted, so that a certified frame answers it.
     pub fn awaits_frame(&mut self, awaits: bool) {
+        self.beat.wanted |= awaits && !self.beat.awaits_frame;
         self.beat.awaits_frame = awaits;
+    }
+
+    /// A sign of life had to be submitted after all.
+    pub fn on_submitted(&mut self, now: Now) {
+        self.beat.unanswered_since_ms.get_or_insert(now.boot_ms);
+    }
+
+    /// Whether the federation has left heartbeats unanswered, although nodes may be reachable.
+    #[must_use]
+    pub fn lacks_quorum(&self, now: Now) -> bool {
+        (self.beat.unanswered_since_ms).is_some_and(|ms| now.boot_ms >= ms + NO_QUORUM_MS)
     }
 
     /// Says that the machine lives, and asks for the time.
@@ -182,11 +206,14 @@ impl Machine {
             let answered = |time: TimeBase| time.sent_boot_ms >= last;
             !self.time.is_some_and(answered)
         });
-        let is_sign_of_life =
-            !self.beat.wanted && !self.beat.awaits_frame && now.boot_ms < self.beat.renew_at_ms;
+        let is_sign_of_life = !self.beat.wanted
+            && !self.beat.awaits_frame
+            && self.beat.unanswered_since_ms.is_none()
+            && now.boot_ms < self.beat.renew_at_ms;
         (self.beat.last_ms, self.beat.wanted) = (Some(now.boot_ms), false);
         if !is_sign_of_life {
             self.beat.submitted_ms = Some(now.boot_ms);
+            self.on_submitted(now);
         }
         let nonce = self.fresh_nonce(now);
         let not_ready = self.not_ready();
@@ -327,6 +354,7 @@ impl Machine {
                     undone_sale_id: report.undone_sale_id.clone(),
                     unknown_barcode: report.unknown_barcode.clone(),
                     sold_slot: report.sold_slot.clone(),
+                    jammed_slot: report.jammed_slot.clone(),
                     tool: report.tool.as_deref().cloned(),
                     decimals: report.decimals.unwrap_or_default(),
                 };

@@ -5,6 +5,7 @@ mod firing;
 mod lightning;
 mod orders;
 mod outgoing;
+mod presence;
 mod rejoin;
 
 use dctrl_auth::key_file::Secrets;

@@ -6,7 +6,9 @@
 //! from the arrival instead would let a delayed beacon stretch a deadline.
 
 use dctrl_client::follow::Verified;
-use dctrl_proto::v1::Beacon;
+use dctrl_proto::action::Payload;
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{Beacon, DoorOpen, ToolStart};
 
 use super::{Effect, Machine};
 use crate::clock::Now;
@@ -17,6 +19,12 @@ const DRIFT_PPM: u64 = 500;
 /// The time of a beacon that took longer is too far ahead to be used until the lease is renewed. A
 /// dishonest node could hold a heartbeat back for that.
 const PROMPT_MS: u64 = 2_000;
+
+/// After a beacon that took longer, fresh orders would look too old, so another is asked for at once.
+const STALE_MS: u64 = 5_000;
+
+/// Change comes out after the product, for which a machine can take a minute.
+const CHANGE_LIFE_MS: u64 = 90_000;
 
 /// Nonces that still may be answered.
 pub(super) const NONCES_MAX: usize = 8;
@@ -73,6 +81,9 @@ impl Machine {
             let is_prompt = now.boot_ms <= base.sent_boot_ms + PROMPT_MS;
             let rest_ms = if is_prompt { beacon.lease_ms / 2 } else { 0 };
             self.beat.renew_at_ms = base.sent_boot_ms + u64::from(rest_ms);
+            if now.boot_ms > base.sent_boot_ms + STALE_MS {
+                self.beat.now();
+            }
         }
         self.run_since_ms.get_or_insert(beacon.time_ms);
         // The network is there: what waits need not wait for its next turn.
@@ -103,15 +114,25 @@ impl Machine {
     /// Whether an order that has no sequence may be carried out. One issued after this run's first
     /// beacon was not seen by an earlier run, so it runs only once without a journal.
     #[must_use]
-    pub fn is_fresh(&self, now: Now, order: &Verified, life_ms: u64) -> bool {
+    pub fn is_fresh(&self, now: Now, order: &Verified) -> bool {
+        let (life_ms, expires_at_ms) = match &order.body.event {
+            Some(Event::Door(it)) => (DoorOpen::ACTION.wait_ms, it.expires_at_ms),
+            Some(Event::ToolOrder(it)) => (ToolStart::ACTION.wait_ms, it.expires_at_ms),
+            _ => (CHANGE_LIFE_MS, 0),
+        };
         let issued_ms = order.body.time_ms;
         !order.superseded
             && self
                 .run_since_ms
                 .is_some_and(|since_ms| issued_ms > since_ms)
-            && self
-                .time_ms(now)
-                .is_some_and(|time_ms| time_ms < issued_ms + life_ms)
+            && self.is_before(now, issued_ms + life_ms)
+            && (expires_at_ms == 0 || self.is_before(now, expires_at_ms))
+    }
+
+    /// Whether consensus time has certainly not reached this moment.
+    #[must_use]
+    pub fn is_before(&self, now: Now, moment_ms: u64) -> bool {
+        self.time_ms(now).is_some_and(|time_ms| time_ms < moment_ms)
     }
 
     /// Consensus time for the expiry of actions: the beacon's if there is

@@ -1,7 +1,8 @@
 //! One order from its arrival to its receipt.
 
+use dctrl_proto::action::Payload;
 use dctrl_proto::order::receipt_hash;
-use dctrl_proto::v1::{MachineAccept, MachineReceipt, Outcome};
+use dctrl_proto::v1::{MachineAccept, MachineReceipt, Outcome, VendQuote};
 use prost::Message;
 
 use super::durable::outcome_name;
@@ -69,10 +70,17 @@ impl Machine {
             self.beat.now();
             return false;
         };
+        // A motor does not turn for somebody who has left, however long the order is valid.
+        let mut until_ms = held.order.expires_at_ms;
+        if !self.settings.is_fridge {
+            until_ms = until_ms.min(held.order.issued_at_ms + VendQuote::ACTION.wait_ms);
+        }
         let refusal = if held.superseded {
             let reason = "another roster has followed the one that ordered it";
             Some((Outcome::Expired, reason.to_owned()))
-        } else if time.latest(now) >= held.order.expires_at_ms {
+        } else if time.latest(now) >= until_ms
+            || self.abandoned.as_ref() == Some(&held.order.vend_id)
+        {
             Some((Outcome::Expired, "it came too late".to_owned()))
         } else if !self.can_be_paid(&held.order) {
             Some((

@@ -2,14 +2,20 @@
 
 use std::collections::BTreeMap;
 
+use dctrl_client::follow::Position;
+use dctrl_proto::sellable::Outage;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{
-    BasketLine, Machine, MachineId, OfflineAllowance, Product, Rate, Slot, Vend,
+    BasketLine, FederationPart, Machine, MachineId, OfflineAllowance, Product, Rate, Slot, Vend,
 };
 use dctrl_ui::components::goods::Good;
-use dctrl_ui::features::quote::CurrentPolicy;
+use dctrl_ui::features::quote::{CurrentPolicy, quoted};
+use dctrl_ui::features::vend;
 use dctrl_ui::{features::account, format::money, t, text::recorded};
+
+/// Follows the name of a slot on the tile of a purchase that waits to be called.
+const CALL_MARK: char = '*';
 
 /// Goods of one machine.
 #[derive(Debug, Default)]
@@ -19,6 +25,10 @@ pub(super) struct Catalogue {
     products: BTreeMap<String, Product>,
     rates: BTreeMap<String, Rate>,
     pub(super) current: CurrentPolicy,
+    /// The operators have paused all sales.
+    is_paused: bool,
+    /// By id: what was paid for at this screen, and waits to be called.
+    waiting: BTreeMap<String, (Vend, Position)>,
     /// Whether something other than bitcoin can pay, so that goods need no exchange rate.
     pub(super) takes_currency: bool,
     /// Every node refuses the machine's key. It may have been cut off before it heard why.
@@ -51,9 +61,10 @@ impl Catalogue {
             }
             Event::Rules(changed) => {
                 let rules = changed.rules.unwrap_or_default();
+                let mut paused = rules.paused.iter();
+                self.is_paused = paused.any(|it| it.part() == FederationPart::Sales);
                 if let Some(policy) = rules.policy {
                     self.current.policy = policy;
-                    self.current.since_height = rules.policy_since_height;
                 }
             }
             _ => return false,
@@ -68,39 +79,61 @@ impl Catalogue {
 
     /// Why nothing at all can be bought, in words for whoever stands there.
     pub(super) fn trouble(&self) -> Option<String> {
-        if self.is_refused || !self.machine.as_ref()?.enabled {
-            return Some(t!("catalogue-machine-is-switched-off"));
-        }
-        let machine = self.machine.as_ref()?;
-        if machine.quarantined {
-            return Some(t!("catalogue-machine-waits-for-its"));
-        }
-        let ready = machine.ready || machine.heartbeat_at_ms == 0;
-        (!ready).then(|| {
-            t!(
-                "catalogue-machine-is-not-ready",
-                why = recorded(&machine.detail)
-            )
+        // The screen knows for itself whether it is connected, and shows its own purchase.
+        let outage = self
+            .machine
+            .as_ref()
+            .and_then(|it| it.outage(0, false, || None));
+        Some(match outage {
+            _ if self.is_refused => t!("catalogue-machine-is-switched-off"),
+            Some(Outage::Disabled) => t!("catalogue-machine-is-switched-off"),
+            Some(Outage::Quarantined) => t!("catalogue-machine-waits-for-its"),
+            Some(Outage::NotReady) => {
+                let why = recorded(&self.machine.as_ref()?.detail);
+                t!("catalogue-machine-is-not-ready", why = why)
+            }
+            _ if self.is_paused => t!("catalogue-sales-are-paused"),
+            _ => return None,
         })
     }
 
-    /// All slots, in their order.
+    /// Whether it may sell offline. The ledger may then have an old word on whether it is ready.
+    pub(super) fn is_open_offline(&self) -> bool {
+        let is_shut = self.machine.iter().any(|it| !it.enabled || it.quarantined);
+        !(is_shut || self.is_refused || self.is_paused)
+    }
+
+    /// Notes whether a purchase that was made at this screen waits to be called.
+    pub(super) fn follow_call(&mut self, vend: &Vend, at: Position) -> bool {
+        if vend.awaits_call && vend.quoted_by.starts_with("machine/") {
+            self.waiting.insert(vend.id.clone(), (vend.clone(), at));
+            return true;
+        }
+        self.waiting.remove(&vend.id).is_some()
+    }
+
+    /// The vend that waits behind the tile with this name.
+    pub(super) fn waiting_at(&self, tile: &str) -> Option<(Vend, Position)> {
+        let mut all = self.waiting.values();
+        let slot = tile.strip_suffix(CALL_MARK)?;
+        all.find(|(it, _)| it.slot == slot).cloned()
+    }
+
+    /// Counts a jam of an offline sale, until the ledger does.
+    pub(super) fn count_failure(&mut self, slot: &str) {
+        if let Some(slot) = self.slots.get_mut(slot) {
+            slot.failures += 1;
+        }
+    }
+
+    /// The purchases that wait to be called, and then all slots in their order.
     pub(super) fn goods(&self, has_picture: &dyn Fn(&str) -> bool) -> Vec<Good> {
         let rates: Vec<Rate> = self.rates.values().cloned().collect();
-        let served = self
-            .machine
-            .as_ref()
-            .and_then(|machine| machine.served.as_ref());
         let good = |slot: &Slot| {
             let Some(product) = self.products.get(&slot.product_id) else {
                 return Good::empty(&slot.slot);
             };
-            let is_served = served.is_none_or(|served| served.slots.contains(&slot.slot));
-            let missing = match (slot.stock, is_served) {
-                (0, _) => t!("machine-sold-out"),
-                (_, false) => t!("shop-out-of-order"),
-                _ => String::new(),
-            };
+            let missing = vend::missing(slot, self.machine.as_ref());
             let good = Good::new(&slot.slot, &slot.offers(product), &rates, has_picture);
             let lacks_rate = !good.missing.is_empty();
             if lacks_rate && self.takes_currency {
@@ -110,7 +143,19 @@ impl Catalogue {
             }
             .but(&missing)
         };
-        self.slots.values().map(good).collect()
+        let call = |vend: &Vend| Good {
+            price: String::new(),
+            note: t!("vend-paid-collect"),
+            ..Good::new(
+                &format!("{}{CALL_MARK}", vend.slot),
+                &self.product(vend),
+                &[],
+                has_picture,
+            )
+            .in_currency()
+        };
+        let calls = self.waiting.values().map(|(vend, _)| call(vend));
+        calls.chain(self.slots.values().map(good)).collect()
     }
 
     /// A vend's product, as it is sold from its slot now.
@@ -136,7 +181,7 @@ impl Catalogue {
 
     /// A vend's product, at the price that was quoted.
     pub(super) fn quoted(&self, vend: &Vend) -> Product {
-        self.current.quoted(&self.product(vend), vend)
+        quoted(&self.product(vend), vend)
     }
 
     pub(super) fn name(&self, product_id: &str) -> String {
@@ -167,10 +212,10 @@ impl Catalogue {
     /// One unit from a slot, if it can go into a basket. Only a fridge takes deposits, and it sells
     /// whatever the count says.
     pub(super) fn line(&self, slot: &str, currency: &str, is_fridge: bool) -> Option<BasketLine> {
-        let found = self
-            .slots
-            .values()
-            .find(|it| it.slot.eq_ignore_ascii_case(slot) && (is_fridge || it.stock > 0))?;
+        let found = self.slots.values().find(|it| {
+            it.slot.eq_ignore_ascii_case(slot)
+                && (is_fridge || it.trouble(self.machine.as_ref()).is_none())
+        })?;
         let mut product = found.offers(self.products.get(&found.product_id)?);
         product.deposit.take_if(|_| !is_fridge);
         match product.price {
@@ -310,28 +355,54 @@ mod tests {
 
     #[test]
     fn a_sale_keeps_its_price_when_the_product_has_another() {
-        use dctrl_proto::v1::{FederationRules, Policy, RulesChanged, Sats, VendStep};
-        let mut catalogue = catalogue(1);
-        let rules = Some(FederationRules {
-            policy: Some(Policy {
-                price_spread_bps: 1_000,
-                ..Policy::default()
-            }),
-            ..FederationRules::default()
-        });
-        assert!(catalogue.hear(&"m1".into(), Event::Rules(RulesChanged { rules })));
         let vend = Vend {
             product_id: "mate".to_owned(),
-            price_sats: Sats(4_840),
-            rate: Some(Rate {
-                currency: "EUR".to_owned(),
-                minor_per_bitcoin: 5_000_000,
-                ..Rate::default()
-            }),
-            history: vec![VendStep::default()],
+            price_sats: dctrl_proto::v1::Sats(4),
             ..Vend::default()
         };
-        assert_eq!(money::price(&catalogue.quoted(&vend)), "€2.20");
+        assert_eq!(catalogue(1).quoted(&vend).price, Some(Price::PriceSats(4)));
+    }
+
+    #[test]
+    fn a_slot_that_jams_twice_is_not_sold_online_or_offline() {
+        let mut catalogue = catalogue(3);
+        for expected in ["", "Out of order"] {
+            catalogue.count_failure("A1");
+            assert_eq!(catalogue.goods(&|_| false)[0].missing, expected);
+            let line = catalogue.line("A1", "", false);
+            assert_eq!(line.is_some(), expected.is_empty());
+        }
+    }
+
+    #[test]
+    fn paused_sales_are_not_offered() {
+        use dctrl_proto::v1::{FederationRules, RulesChanged};
+        let mut rules = FederationRules::default();
+        rules.paused.push(Default::default());
+        rules.paused[0].set_part(FederationPart::Sales);
+        let (mut catalogue, rules) = (catalogue(1), Some(rules));
+        catalogue.hear(&"m1".into(), Event::Rules(RulesChanged { rules }));
+        assert!(catalogue.trouble().unwrap().contains("paused"));
+    }
+
+    #[test]
+    fn only_what_was_paid_at_this_screen_gets_a_tile_until_it_is_called() {
+        let mut catalogue = catalogue(0);
+        let vend = |id: &str, quoted_by: &str, awaits_call| Vend {
+            id: id.to_owned(),
+            slot: "A1".to_owned(),
+            quoted_by: quoted_by.to_owned(),
+            awaits_call,
+            ..Vend::default()
+        };
+        assert!(!catalogue.follow_call(&vend("v1", "node/0", true), Position::default()));
+        assert!(catalogue.follow_call(&vend("v2", "machine/m1", true), Position::default()));
+        let tile = catalogue.goods(&|_| false).remove(0);
+        assert_eq!(tile.missing, "");
+        assert_eq!(catalogue.waiting_at(&tile.slot).unwrap().0.id, "v2");
+        assert_eq!(catalogue.waiting_at("A1"), None);
+        assert!(catalogue.follow_call(&vend("v2", "machine/m1", false), Position::default()));
+        assert_eq!(catalogue.goods(&|_| false).len(), 1);
     }
 
     #[test]

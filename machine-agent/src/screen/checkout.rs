@@ -166,17 +166,33 @@ impl Checkout {
         free
     }
 
+    /// Puts a purchase that has left the screen back on it; false if somebody else is buying.
+    pub(super) fn resume(&mut self, vend: Vend, at: Position, now: Moment) -> bool {
+        let claim = Claim(self.codes.find(&vend.id).unwrap_or_default());
+        let is_free = self.choose(&vend.slot, claim.clone());
+        if is_free {
+            self.show(vend, claim, at, now);
+        }
+        is_free
+    }
+
     /// There is no price.
     pub(super) fn refused(&mut self, claim: &Claim, why: String, now: Moment) {
         if matches!(&self.hand, Hand::Asking { claim: asked, .. } if asked == claim) {
-            let until_ms = now.boot_ms + REFUSED_MS;
-            self.hand = Hand::Refused { why, until_ms };
+            self.show_refusal(why, now);
         }
+    }
+
+    /// Shows this for a while, in place of whatever is on the screen.
+    pub(super) fn show_refusal(&mut self, why: String, now: Moment) {
+        self.free(now);
+        let until_ms = now.boot_ms + REFUSED_MS;
+        self.hand = Hand::Refused { why, until_ms };
     }
 
     /// A quorum has signed how a vend stands. Returns whether that is news here.
     pub(super) fn hear(&mut self, vend: Vend, at: Position, now: Moment) -> bool {
-        // Only from then on a unit is held for whoever pays.
+        // Only from then on it waits for a payment.
         if vend.state() == VendState::Quoted {
             return false;
         }
@@ -203,6 +219,11 @@ impl Checkout {
             self.refused(&claim, why, now);
             return true;
         }
+        self.show(vend, claim, at, now);
+        true
+    }
+
+    fn show(&mut self, vend: Vend, claim: Claim, at: Position, now: Moment) {
         let purchase = Purchase {
             since_ms: now.boot_ms,
             until_ms: shown_until(&vend, now),
@@ -212,7 +233,6 @@ impl Checkout {
         };
         self.keep(&purchase);
         self.hand = Hand::Buying(Box::new(purchase));
-        true
     }
 
     fn is_ours(&self, vend: &Vend) -> bool {

@@ -39,6 +39,15 @@ impl Codes {
         }
     }
 
+    /// The code that was noted for a vend.
+    pub(super) fn find(&self, vend_id: &str) -> Option<String> {
+        let all = fs::read_to_string(&self.0).ok()?;
+        let line = all
+            .lines()
+            .find(|it| it.split(' ').nth(1) == Some(vend_id))?;
+        Some(line.rsplit_once(' ')?.1.to_owned())
+    }
+
     fn write(&self, vend: &Vend, code: &str, time_ms: u64) -> io::Result<()> {
         let before = fs::read_to_string(&self.0).unwrap_or_default();
         let lines: Vec<&str> = before.lines().collect();

@@ -229,7 +229,10 @@ fn sale_of(sale: &Sale, hint: &str, appearance: &Appearance) -> Markup {
     if step == Step::Pay {
         return html! { (head) (checkout(sale, hint, appearance)) };
     }
-    let acts = way_back(sale);
+    let acts = html! {
+        @if vend.awaits_call { (act("/call", "call", "act", &t!("vend-collect"))) }
+        (way_back(sale))
+    };
     match vend::claim_code_note(vend) {
         Some(worth) => html! {
             (head) p { (stage.sentence) } (claim(sale, appearance, &worth, &acts))

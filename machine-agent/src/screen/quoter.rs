@@ -13,7 +13,7 @@ use dctrl_proto::action::{Payload, action_id};
 use dctrl_proto::fob::{PIN_SECRET_FIELD, PinSecret, Tap, WRONG_PIN};
 use dctrl_proto::v1::{
     BasketLine, GetActionRequest, MachineId, Receipt, Refusal, RefusalCode, SignedAction, Stage,
-    VendCancel, VendQuote,
+    VendCall, VendCancel, VendQuote,
 };
 use dctrl_ui::{t, text};
 
@@ -106,6 +106,15 @@ impl Quoter {
                     tracing::info!(%error, "a price is not given up");
                 }
             }
+            Ask::Call { vend_id } => {
+                let call = VendCall {
+                    vend_id,
+                    signature: Vec::new(),
+                };
+                if let Err(error) = self.submit_for_vend(&call) {
+                    self.screen_state.not_called(&call.vend_id, no_price(error));
+                }
+            }
             Ask::Pay(wish) => {
                 if let Err(hitch) = self.pay(&wish) {
                     self.screen_state.hitch(wish, hitch);
@@ -132,14 +141,29 @@ impl Quoter {
 
     fn submit<P: Payload>(&self, payload: &P) -> Result<SignedAction, RpcError> {
         let action = self.sign(payload);
-        self.rpc.submit(&action, ANSWER_TIMEOUT)?;
+        self.hand_in(&action)?;
         Ok(action)
+    }
+
+    /// A node that is halted may only be cut off from the others. If they are too, so is the machine.
+    fn hand_in(&self, action: &SignedAction) -> Result<(), RpcError> {
+        let mut halted = None;
+        for _ in 0..self.rpc.nodes().max(1) {
+            match self.rpc.submit(action, ANSWER_TIMEOUT) {
+                Err(RpcError::Refused(it)) if it.rule == "node.halted" => halted = Some(it),
+                Err(RpcError::Unreachable(_)) if halted.is_some() => break,
+                answer => return answer.map(drop),
+            }
+            self.rpc.prefer_next();
+        }
+        self.screen_state.stalled(None);
+        Err(RpcError::Refused(halted.unwrap_or_default()))
     }
 
     /// Submits an action about the vend that is on the screen.
     fn submit_for_vend<P: Payload>(&self, payload: &P) -> Result<SignedAction, RpcError> {
         let action = self.sign(payload);
-        while_node_lags(&self.stop, || self.rpc.submit(&action, ANSWER_TIMEOUT))?;
+        while_node_lags(&self.stop, || self.hand_in(&action))?;
         Ok(action)
     }
 
@@ -156,7 +180,11 @@ impl Quoter {
     /// That it has paid comes over the bus.
     fn pay(&self, wish: &Wish) -> Result<(), Hitch> {
         let deadline = Instant::now() + PRICE_TIMEOUT;
-        let silence = || Hitch::Refused(t!("quoter-no-answer-came-try"));
+        self.screen_state.abandon(None);
+        let silence = || {
+            self.screen_state.abandon(Some(&wish.vend_id));
+            Hitch::Refused(t!("quoter-no-answer-came-try"))
+        };
         let refused = |refusal: &Refusal| {
             if wish.pin.is_none() {
                 self.pin_has_secret.set(refusal.field == PIN_SECRET_FIELD);
@@ -226,13 +254,7 @@ impl Quoter {
             claim_key: claim.public(),
             ..VendQuote::default()
         };
-        let action = self.submit(&quote).map_err(|error| match error {
-            RpcError::Refused(refusal) => words(&refusal),
-            error => {
-                tracing::warn!(%error, "no price can be asked for");
-                t!("quoter-machine-has-no-connection")
-            }
-        })?;
+        let action = self.submit(&quote).map_err(no_price)?;
         while self.screen_state.is_asking(claim) && !self.stop.is_set() {
             let refusal = self.receipt(&action).and_then(|receipt| receipt.refusal);
             if let Some(refusal) = refusal {
@@ -292,6 +314,16 @@ fn why_not(refusal: &Refusal) -> String {
         }
         "fob.pin_blocked" => t!("quoter-pin-is-blocked-ask"),
         _ => t!("quoter-that-did-not-work"),
+    }
+}
+
+fn no_price(error: RpcError) -> String {
+    match error {
+        RpcError::Refused(refusal) => words(&refusal),
+        error => {
+            tracing::warn!(%error, "no node can be asked");
+            t!("quoter-machine-has-no-connection")
+        }
     }
 }
 

@@ -1,5 +1,7 @@
 //! Catalogue and checkout, with whoever waits for a change of them.
 
+mod buttons;
+mod calls;
 mod language;
 mod machine_keys;
 mod shopping;
@@ -20,8 +22,7 @@ use dctrl_ui::{
 use tokio::sync::watch;
 
 use super::catalogue::Catalogue;
-use super::checkout::{Checkout, Claim, Hand, Moment};
-use super::keys::Key;
+use super::checkout::{Checkout, Claim, Hand, Moment, Purchase};
 use super::pad::Wish;
 use super::scene::{Sale, Scene};
 use crate::clock;
@@ -52,6 +53,8 @@ pub(super) enum Ask {
     },
     /// That a price is not wanted any more.
     GiveUp { vend_id: String },
+    /// That a product which was paid for comes out now.
+    Call { vend_id: String },
     /// That a fob pays.
     Pay(Wish),
 }
@@ -82,6 +85,43 @@ struct Inside {
 }
 
 impl Inside {
+    /// What is to be shown of a purchase.
+    fn buying(&self, purchase: &Purchase, now: Moment) -> Scene {
+        let stage = self.catalogue.current.stage(&purchase.vend);
+        // Nobody should pay a machine that does not hear of it.
+        if self.is_offline(now) && stage.step == Step::Pay {
+            return Scene::Offline;
+        }
+        let is_unpaid = stage.step == Step::Pay && purchase.vend.cash.is_none();
+        if let Some(why) = self.catalogue.trouble().filter(|_| is_unpaid) {
+            return Scene::Broken(why);
+        }
+        if let Some((prompt, digits)) = self.ways.pad.prompt() {
+            let what = t!(
+                "purchases-for",
+                product = self.catalogue.product(&purchase.vend).name,
+                price = dctrl_ui::format::money::sats(purchase.vend.price_sats)
+            );
+            return Scene::Pin {
+                prompt,
+                what,
+                digits,
+            };
+        }
+        // A code that changes under the camera would be paid the slow way.
+        if purchase.vend.awaits_invoice() {
+            return Scene::Asking(purchase.vend.slot.clone());
+        }
+        Scene::Buying(Box::new(Sale {
+            stage,
+            product: self.catalogue.quoted(&purchase.vend),
+            vend: purchase.vend.clone(),
+            code: purchase.claim.text().to_owned(),
+            time_ms: now.time_ms,
+            on_chain: self.ways.on_chain_for == purchase.vend.id,
+        }))
+    }
+
     fn now(&self) -> Moment {
         let clock::Now { boot_ms, wall_ms } = clock::now();
         Moment {
@@ -90,8 +130,9 @@ impl Inside {
         }
     }
 
+    /// A federation without a quorum is no better than none.
     fn is_offline(&self, now: Moment) -> bool {
-        now.boot_ms.saturating_sub(self.heard_ms) > OFFLINE_MS
+        self.shop.is_stalled || now.boot_ms.saturating_sub(self.heard_ms) > OFFLINE_MS
     }
 
     fn is_idle(&self, now: Moment) -> bool {
@@ -178,11 +219,12 @@ impl ScreenState {
                     && vend.state() >= VendState::PaymentSeen
                     && vend.state() != VendState::Expired;
                 let language = inside.language.current();
+                let is_call = inside.catalogue.follow_call(&vend, at);
                 let is_news = language.apply(|| inside.checkout.hear(vend, at, now));
                 if is_news && is_paid {
                     inside.shop.basket.clear(now.boot_ms, String::new());
                 }
-                is_news
+                is_news || is_call
             }),
             Some(Event::Sale(sale)) if certified => {
                 inside.shop.hear(now.boot_ms, &sale);
@@ -243,6 +285,9 @@ impl ScreenState {
 
     /// Somebody wants what is in a slot. Returns whether a price is asked for.
     pub(super) fn choose(&self, slot: &str) -> bool {
+        if self.call_from(slot) {
+            return false;
+        }
         let uses_basket = {
             let mut inside = self.lock();
             let now = inside.now();
@@ -344,76 +389,6 @@ impl ScreenState {
         self.notify_change();
     }
 
-    /// A key was pressed.
-    pub(crate) fn press(&self, key: &Key) {
-        let (goods, marked) = match (self.scene(&Pictures::default()), key) {
-            (Scene::Pin { .. }, _) => return self.at_pad(|pad, now_ms| pad.press(now_ms, key)),
-            (Scene::Shopping(_), Key::Slot(name))
-                if self
-                    .lock()
-                    .catalogue
-                    .goods(&|_| false)
-                    .iter()
-                    .any(|it| it.slot.eq_ignore_ascii_case(name)) =>
-            {
-                return self.add(name);
-            }
-            (Scene::Shopping(_), Key::Slot(code)) => return self.scan(code),
-            (Scene::Shopping(_), Key::Back) => return self.back(),
-            (Scene::Choose { goods, marked }, _) => (goods, marked),
-            (Scene::Idle, Key::Slot(_)) => (self.lock().catalogue.goods(&|_| false), None),
-            (Scene::Idle, _) => return self.wake(),
-            // Whoever presses a slot there has seen enough.
-            (Scene::Refused(_), Key::Slot(_)) => {
-                self.back();
-                return self.press(key);
-            }
-            (Scene::Buying(sale), Key::Choose) if sale.stage.step != Step::Pay => {
-                return self.back();
-            }
-            (Scene::Buying(_), Key::Next | Key::Previous) => return self.switch_way(),
-            (Scene::Buying(_), Key::Back) | (Scene::Refused(_), Key::Back | Key::Choose) => {
-                return self.back();
-            }
-            _ => return,
-        };
-        let buyable: Vec<&str> = goods
-            .iter()
-            .filter(|good| good.missing.is_empty())
-            .map(|good| good.slot.as_str())
-            .collect();
-        let at = buyable
-            .iter()
-            .position(|slot| Some(*slot) == marked.as_deref());
-        let step = |by: usize| at.map_or(0, |at| (at + by) % buyable.len().max(1));
-        match key {
-            Key::Slot(name) => {
-                let slot = buyable.iter().find(|slot| slot.eq_ignore_ascii_case(name));
-                match slot {
-                    Some(slot) => drop(self.choose(slot)),
-                    None => self.wake(),
-                }
-            }
-            Key::Choose => {
-                if let Some(slot) = marked.or_else(|| buyable.first().map(|&one| one.to_owned())) {
-                    self.choose(&slot);
-                }
-            }
-            Key::Next => self.mark(step(1)),
-            Key::Previous => self.mark(step(buyable.len().max(1) - 1)),
-            Key::Back => self.back(),
-            Key::Digit(_) => self.wake(),
-        }
-    }
-
-    fn mark(&self, at: usize) {
-        let mut inside = self.lock();
-        inside.marked = at + 1;
-        inside.touched_ms = clock::now().boot_ms;
-        drop(inside);
-        self.notify_change();
-    }
-
     /// What is to be shown at this moment.
     pub(super) fn scene(&self, pictures: &Pictures) -> Scene {
         let mut inside = self.lock();
@@ -435,37 +410,7 @@ impl ScreenState {
             return scene;
         }
         match inside.checkout.hand() {
-            Hand::Buying(purchase) => {
-                let stage = inside.catalogue.current.stage(&purchase.vend);
-                // Nobody should pay a machine that does not hear of it.
-                if offline && stage.step == Step::Pay {
-                    return Scene::Offline;
-                }
-                if let Some((prompt, digits)) = inside.ways.pad.prompt() {
-                    let what = t!(
-                        "purchases-for",
-                        product = inside.catalogue.product(&purchase.vend).name,
-                        price = dctrl_ui::format::money::sats(purchase.vend.price_sats)
-                    );
-                    return Scene::Pin {
-                        prompt,
-                        what,
-                        digits,
-                    };
-                }
-                // A code that changes under the camera would be paid the slow way.
-                if purchase.vend.awaits_invoice() {
-                    return Scene::Asking(purchase.vend.slot.clone());
-                }
-                return Scene::Buying(Box::new(Sale {
-                    stage,
-                    product: inside.catalogue.quoted(&purchase.vend),
-                    vend: purchase.vend.clone(),
-                    code: purchase.claim.text().to_owned(),
-                    time_ms: now.time_ms,
-                    on_chain: inside.ways.on_chain_for == purchase.vend.id,
-                }));
-            }
+            Hand::Buying(purchase) => return inside.buying(purchase, now),
             _ if offline => return Scene::Offline,
             Hand::Asking { slot, .. } => return Scene::Asking(slot.clone()),
             Hand::Refused { why, .. } => return Scene::Refused(why.clone()),

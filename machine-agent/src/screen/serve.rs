@@ -85,6 +85,10 @@ fn routes(shared: Arc<Shared>) -> Router {
             post(|state, headers| press(state, headers, ScreenState::back)),
         )
         .route(
+            "/call",
+            post(|state, headers| press(state, headers, ScreenState::call)),
+        )
+        .route(
             "/wake",
             post(|state, headers| press(state, headers, ScreenState::wake)),
         )

@@ -293,7 +293,10 @@ fn sale_of(sale: &Sale, appearance: &Appearance) -> String {
         "{head}{}\n{drawn}{}\n{worth}\n{}\n",
         stage.sentence,
         t!("terminal-claim-code", code = code),
-        t!("terminal-enter-go-on")
+        match vend.awaits_call {
+            true => t!("terminal-enter-collect"),
+            false => t!("terminal-enter-go-on"),
+        }
     )
 }
 

@@ -129,6 +129,7 @@ impl Rig {
             command: command.into(),
             session_id: session_id.into(),
             fobs: vec![1; 8],
+            expires_at_ms: 0,
         }));
     }
 

@@ -154,6 +154,22 @@ pub struct LiveStatus {
     pub contacts: std::collections::BTreeMap<Vec<u8>, PeerStatus>,
     /// What is wrong with the federation or this server.
     pub incidents: Vec<dctrl_proto::v1::Incident>,
+    /// Why no block can be made, in words for anybody.
+    pub halt: Option<String>,
+    /// The machines whose incidents would reach nobody.
+    pub unheard_machines: Vec<String>,
+}
+
+impl LiveStatus {
+    /// Adds to the ledger's view of machines what only the node knows: during a halt none of them
+    /// takes orders, and each looks silent although it is not at fault.
+    pub fn complete(&self, machines: &mut [dctrl_proto::v1::MachineView]) {
+        if let Some(why) = &self.halt {
+            for view in machines {
+                view.not_sellable.clone_from(why);
+            }
+        }
+    }
 }
 
 impl Gateway {

@@ -158,6 +158,7 @@ async fn start(
 
     let (health_reporter, health) = tonic_health::server::health_reporter();
     let (stop, stopped) = watch::channel(false);
+    let live = std::sync::Arc::clone(&gateway.live);
     let service = DctrlServer::new(Service::new(gateway, config.access, stopped))
         .max_decoding_message_size(limits::MESSAGE_BYTES_MAX);
     health_reporter.set_serving::<DctrlServer<Service>>().await;
@@ -167,9 +168,35 @@ async fn start(
         .add_service(health)
         .add_service(reflection)
         .add_service(service);
+    let reporter = health_reporter.clone();
+    let shutdown = async move {
+        tokio::select! {
+            () = shutdown => {}
+            () = report_halts(move || live().halt.is_some(), reporter) => {}
+        }
+    };
     let task = tokio::spawn(run(router, listener, stop, shutdown, health_reporter));
     tracing::info!(%address, tls = config.tls.is_some(), "api listens");
     Ok(Api { address, task })
+}
+
+/// A node that can order nothing is not serving. It never returns.
+async fn report_halts(is_halted: impl Fn() -> bool, health: tonic_health::server::HealthReporter) {
+    use tonic_health::ServingStatus::{NotServing, Serving};
+    let mut was_halted = false;
+    loop {
+        tokio::time::sleep(std::time::Duration::from_secs(1)).await;
+        if is_halted() != was_halted {
+            was_halted = !was_halted;
+            let status = if was_halted { NotServing } else { Serving };
+            for name in [
+                "",
+                <DctrlServer<Service> as tonic::server::NamedService>::NAME,
+            ] {
+                health.set_service_status(name, status).await;
+            }
+        }
+    }
 }
 
 async fn run(

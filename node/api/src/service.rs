@@ -148,6 +148,7 @@ impl Dctrl for Service {
             if *reader != Reader::Officer || is_narrowed {
                 live.alerts.clear();
                 live.incidents.clear();
+                live.unheard_machines.clear();
                 live.chain_backends.clear();
                 live.actors.clear();
             }
@@ -187,8 +188,11 @@ impl Dctrl for Service {
     async fn list_machines(&self, request: Request<ListRequest>) -> Answer<MachineList> {
         let asker = self.asker_for("machine.*.status", &request)?;
         let page = Page::new(request.into_inner())?;
+        let live = (self.gateway.live)();
         self.read_texts(asker, move |snapshot, reader, _| {
-            lists::machines(snapshot, reader, &page)
+            let mut list = lists::machines(snapshot, reader, &page)?;
+            live.complete(&mut list.machines);
+            Ok(list)
         })
         .await
     }

@@ -107,8 +107,17 @@ fn expire(gateway: &Gateway, question: &Question, stage: Option<Stage>) -> Durat
     limits::EXPIRE_AGAIN
 }
 
-/// The answer if time was over before the asked stage.
-pub(crate) fn too_late(wanted: Stage, reached: &SubmitReply, timeout: Duration) -> Status {
+/// The answer if time was over before the asked stage. `is_over` if its sender's time at a machine is too.
+pub(crate) fn too_late(
+    wanted: Stage,
+    reached: &SubmitReply,
+    timeout: Duration,
+    is_over: bool,
+) -> Status {
+    let advice = match is_over {
+        true => "nothing will move now",
+        false => "ask again by its id",
+    };
     let at = reached
         .receipt
         .as_ref()
@@ -116,7 +125,7 @@ pub(crate) fn too_late(wanted: Stage, reached: &SubmitReply, timeout: Duration) 
             format!(" at height {}", receipt.height)
         });
     Status::deadline_exceeded(format!(
-        "the action is {}{at}, not {} after {} ms; ask again by its id",
+        "the action is {}{at}, not {} after {} ms; {advice}",
         reached.stage().as_str_name().trim_start_matches("STAGE_"),
         wanted.as_str_name().trim_start_matches("STAGE_"),
         timeout.as_millis(),

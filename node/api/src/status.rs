@@ -71,6 +71,7 @@ pub(crate) fn status(
             )
             .collect(),
         incidents: live.incidents,
+        unheard_machines: live.unheard_machines,
         clock_ms: dctrl_host::clock::now_ms(),
         chain_backends: live.chain_backends,
         actors: live.actors,

@@ -11,15 +11,18 @@ mod throttle;
 use std::{
     borrow::Cow,
     panic::{AssertUnwindSafe, catch_unwind},
-    sync::{Arc, Mutex, OnceLock, PoisonError},
+    sync::{
+        Arc, Mutex, OnceLock, PoisonError,
+        atomic::{AtomicU64, Ordering},
+    },
     time::Instant,
 };
 
 use bytes::Bytes;
 use dctrl_host::clock;
 use dctrl_ledger::{Admitted, Allowance, StateRead, admit, admit_within, query};
-use dctrl_proto::action::action_id;
-use dctrl_proto::action::{Tag, has_tag};
+use dctrl_proto::action::{Description, Tag, action_id, known};
+use dctrl_proto::protocol_version::NEWEST;
 use dctrl_proto::v1::{ActionBody, Receipt, Refusal, RefusalCode, SignedAction, Submitted};
 use dctrl_store::Store;
 use prost::Message;
@@ -51,6 +54,8 @@ pub struct Admission {
     closed: Arc<OnceLock<Refusal>>,
     /// Why no block can be made for now.
     halt: Arc<Mutex<Option<Refusal>>>,
+    /// By how much the clock was behind the last block, or else all that it receives would look old.
+    behind_ms: Arc<AtomicU64>,
 }
 
 impl Admission {
@@ -66,6 +71,7 @@ impl Admission {
             throttle: Arc::default(),
             closed: Arc::default(),
             halt: Arc::default(),
+            behind_ms: Arc::default(),
         }
     }
 
@@ -159,13 +165,13 @@ impl Admission {
         let _ = self.closed.set(refusal);
     }
 
-    /// Says why no block can be made for now, or that blocks can be made again. Meanwhile purchases
-    /// are refused, since one that waited would be dispensed after its buyer has left.
+    /// Says why no block can be made for now, or that blocks can be made again. Meanwhile, what
+    /// somebody waits for at a machine, door or tool is refused at once.
     pub fn set_halt(&self, halt: Option<Refusal>) {
         *self.halt.lock().unwrap_or_else(PoisonError::into_inner) = halt;
     }
 
-    fn halt(&self) -> Option<Refusal> {
+    pub(crate) fn halt(&self) -> Option<Refusal> {
         self.halt
             .lock()
             .unwrap_or_else(PoisonError::into_inner)
@@ -186,6 +192,8 @@ impl Admission {
     pub fn ordered(&self, receipts: &[Receipt], now_ms: u64) {
         let ids = receipts.iter().map(|receipt| receipt.action_id.as_slice());
         self.waiting.ordered(ids, now_ms);
+        let behind_ms = now_ms.saturating_sub(clock::now_ms());
+        self.behind_ms.store(behind_ms, Ordering::Relaxed);
     }
 
     fn hand_on(&self, action: &SignedAction, admitted: Admitted, source: Source) -> Outcome {
@@ -196,7 +204,8 @@ impl Admission {
             // Noted first: its block may be applied before the call returns, and
             // what is noted behind that is waited for until its expiry.
             let body = ActionBody::decode(action.body.as_slice()).unwrap_or_default();
-            if has_tag(&body.name, Tag::StartsSale)
+            let is_urgent = |it: &Description| it.is_urgent() || it.tags.contains(&Tag::StartsSale);
+            if known(&body.name, NEWEST).is_some_and(is_urgent)
                 && !self.holds(&admitted.id)
                 && let Some(refusal) = self.halt()
             {
@@ -205,7 +214,8 @@ impl Admission {
             let is_new = self
                 .waiting
                 .add(admitted.id, &action.key, body.expires_at_ms);
-            let bytes = Bytes::from(action.encode_to_vec());
+            let now_ms = clock::now_ms() + self.behind_ms.load(Ordering::Relaxed);
+            let bytes = Bytes::from(action.stamped(&body.name, now_ms));
             let taken = match source {
                 Source::Client => self.charge(&admitted, bytes.len()),
                 Source::Node => Ok(()),

@@ -102,7 +102,9 @@ impl RpcHandler {
     ) -> Result<Submitted, Refusal> {
         let is_noted =
             query::note_sign_of_life(&self.store.snapshot(), clock::now_ms(), caller, beat);
-        is_noted.then(Submitted::default).ok_or_else(|| {
+        // By a heartbeat that no block answers, an agent learns that it is as good as offline.
+        let is_enough = is_noted && self.admission.halt().is_none();
+        is_enough.then(Submitted::default).ok_or_else(|| {
             Refusal::rule(
                 RefusalCode::Precond,
                 "machine.heartbeat",

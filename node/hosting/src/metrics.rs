@@ -31,6 +31,7 @@ async fn figures(hosting: &Hosting, sink: Option<&Sink>) -> Figures {
         (service.gateway().live)(),
         *service.gateway().progress.borrow(),
     );
+    let known = live.clone();
     let addons = hosting.parts.runtimes.conditions().into_iter();
     Figures {
         applied_height: progress.applied_height,
@@ -68,16 +69,16 @@ async fn figures(hosting: &Hosting, sink: Option<&Sink>) -> Figures {
         log: Journal::global().counts(),
         sink: sink.map(Sink::status),
         ..service
-            .read_state(|state| Ok(machines(state)))
+            .read_state(move |state| Ok(machines(state, &known)))
             .await
             .unwrap_or_default()
     }
 }
 
-fn machines(state: &dyn StateRead) -> Figures {
+fn machines(state: &dyn StateRead, live: &dctrl_api::LiveStatus) -> Figures {
     let (mut figures, mut after) = (Figures::default(), String::new());
     loop {
-        let page = query::machines(
+        let mut page = query::machines(
             state,
             &Reader::Officer,
             query::PAGE_ROWS_MAX,
@@ -85,6 +86,7 @@ fn machines(state: &dyn StateRead) -> Figures {
             &MachineId::NONE,
             now_ms(),
         );
+        live.complete(&mut page.rows);
         for view in page.rows {
             let (sells, id) = (view.sells(), view.machine.unwrap_or_default().id);
             figures.stock.extend(

@@ -75,7 +75,12 @@ pub use federation::side_chains::side;
 /// one goes into a list for the unreleased version, because it must not change a released one.
 ///
 /// Their order is part of the protocol and has nothing to do with the layers: add to the end.
-static FEATURES: &[(u32, &[&Feature])] = &[(0, IN_EVERY_VERSION)];
+static FEATURES: &[(u32, &[&Feature])] = &[(0, IN_EVERY_VERSION), (4, SINCE_VERSION_4)];
+
+static SINCE_VERSION_4: &[&Feature] = &[
+    &vending::vends::quotes::FEATURE,
+    &vending::incidents::FEATURE,
+];
 
 static IN_EVERY_VERSION: &[&Feature] = &[
     &money::books::FEATURE,

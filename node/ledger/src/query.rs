@@ -55,6 +55,7 @@ pub use crate::identity::nodes::server_keys::{full_key_holder, server_key};
 pub use crate::identity::persons::query::*;
 pub use crate::identity::texts::query::*;
 pub use crate::identity::tokens::is_revoked;
+pub use crate::jobs::email::officers::emails_incidents;
 pub use crate::jobs::email::query::*;
 pub use crate::money::accounts::query::*;
 pub use crate::money::books::query::*;
@@ -68,6 +69,7 @@ pub use crate::money::tabs::query::*;
 pub use crate::money::tabs::statement::tab_statement;
 pub use crate::money::tabs::unclaimed::unclaimed;
 pub use crate::vending::catalogue::query::*;
+pub use crate::vending::incidents::troubles::{Trouble, troubles, untold};
 pub use crate::vending::lightning::top_up::{
     has_address as has_lightning_address, last_top_up, lightning_invoice, top_up_sats_max,
 };

@@ -4,6 +4,7 @@ pub(crate) mod cash;
 pub(crate) mod catalogue;
 pub(crate) mod conditions;
 pub(crate) mod fridge;
+pub(crate) mod incidents;
 pub(crate) mod lightning;
 pub(crate) mod machines;
 pub(crate) mod prices;

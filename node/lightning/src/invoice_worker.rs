@@ -1,6 +1,6 @@
 //! The worker between the ledger and the Lightning node.
 //!
-//! It is stateless. Each step compares the ledger with the Lightning node, so it resumes correctly
+//! It stores nothing. Each step compares the ledger with the Lightning node, so it resumes correctly
 //! after either has crashed.
 
 mod alerts;
@@ -80,6 +80,7 @@ pub fn start(common: Common, config: Config) -> Result<Running, StartError> {
         poll,
         terms: None,
         invoices: BTreeMap::new(),
+        unpaid_at_ms: BTreeMap::new(),
         last_polled: String::new(),
         liquidity: None,
         measure_at: Instant::now(),
@@ -109,6 +110,8 @@ struct InvoiceWorker {
     terms: Option<LightningNode>,
     /// This node's that have not ended, by id.
     invoices: BTreeMap<String, LightningInvoice>,
+    /// By id: when each was last known to be unpaid. Its payer's wait counts from then.
+    unpaid_at_ms: BTreeMap<String, u64>,
     /// The id of the last one whose turn it was.
     last_polled: String,
     liquidity: Option<Liquidity>,
@@ -179,6 +182,7 @@ impl InvoiceWorker {
                 InvoiceState::AwaitsNode | InvoiceState::Claiming
             )
         };
+        (self.unpaid_at_ms).retain(|id, _| self.invoices.contains_key(id));
         let mut all: Vec<_> = self.invoices.iter().collect();
         all.sort_by_key(|(id, invoice)| (!is_urgent(invoice), **id <= self.last_polled));
         let mut has_polled = false;
@@ -196,9 +200,18 @@ impl InvoiceWorker {
             }
             let (outbox, common) = (&mut self.outbox, &self.common);
             // What finds no room in the outbox comes up again.
-            match self.issuer.serve(invoice, (common.clock)()) {
+            let now_ms = (common.clock)();
+            let report = self.issuer.serve(invoice, now_ms);
+            if matches!(report, Ok(None | Some(Report::Issue(_)))) {
+                self.unpaid_at_ms.insert(id.clone(), now_ms);
+            }
+            match report {
                 Ok(Some(Report::Issue(said))) => drop(outbox.put(common, subject, &said)),
-                Ok(Some(Report::Hold(said))) => drop(outbox.put(common, subject, &said)),
+                Ok(Some(Report::Hold(said))) => {
+                    // One that was paid while this node was off can be of any age.
+                    let paid_ms = self.unpaid_at_ms.get(id).copied().unwrap_or(1);
+                    outbox.put_dated(common, subject, &said, paid_ms);
+                }
                 Ok(Some(Report::End(said))) => drop(outbox.put(common, subject, &said)),
                 Ok(None) => {}
                 Err(LightningError::Away(_)) => {

@@ -1,9 +1,9 @@
 //! Names and checks the files that workers keep in a node's log folder.
 //!
 //! Damaged files can be set aside, because all can be rebuilt: the event log from the bus, the
-//! cursor by scanning again, alerts from the ledger, and rosters and endpoints from other nodes.
+//! cursor by scanning again, and rosters and endpoints from other nodes.
 //!
-//! Without a repair, workers ignore a damaged cursor, endpoint file or alert. A damaged event log
+//! Without a repair, workers ignore a damaged cursor or endpoint file. A damaged event log
 //! or roster chain keeps the node from starting, since somebody may want to save it.
 
 use std::{
@@ -14,14 +14,10 @@ use std::{
 use dctrl_bitcoin::notifier::cursor;
 use dctrl_client::follow::NodeEndpoints;
 use dctrl_consensus::RosterChain;
-use dctrl_workers::{event_logger, machine::AlertFile};
+use dctrl_workers::event_logger;
 
 /// The folder of the event log.
 pub const EVENTS: &str = "events";
-/// The file of the machines' alerts.
-pub const ALERTS: &str = "alerts.jsonl";
-/// The previous alert file, after rotation.
-const ALERTS_BEFORE: &str = "alerts.old";
 /// The IP address in the roster, once this computer has had it.
 pub const ADDRESS: &str = "own-address";
 /// The chain notifier's cursor.
@@ -33,9 +29,7 @@ const ENDPOINTS_SUFFIX: &str = "places";
 
 /// Whether this file is derived from blocks, and becomes invalid if they are abandoned.
 pub(crate) fn follows_blocks(path: &Path) -> bool {
-    [EVENTS, ALERTS, ALERTS_BEFORE]
-        .iter()
-        .any(|name| path.ends_with(name))
+    path.ends_with(EVENTS)
         || path
             .extension()
             .is_some_and(|it| it == ROSTERS_SUFFIX || it == ENDPOINTS_SUFFIX)
@@ -77,8 +71,6 @@ fn problem(path: &Path) -> io::Result<Option<String>> {
         (Some(EVENTS), _) => event_logger::verify(path)
             .err()
             .map(|error| error.to_string()),
-        (Some(ALERTS | ALERTS_BEFORE), _) => AlertFile::damaged_line(path)?
-            .map(|line| format!("line {line} is damaged, and passed over")),
         (Some(CURSOR), _) => cursor::read(path).is_none().then(unreadable),
         (_, Some(ROSTERS_SUFFIX)) => RosterChain::decode(&fs::read(path)?)
             .err()

@@ -18,7 +18,7 @@ use dctrl_engine::{membership::Membership, stopping::Shutdown};
 use dctrl_host::clock;
 use dctrl_ledger::query;
 use dctrl_proto::topic::MAIL_HINT;
-use dctrl_proto::v1::{ActorLag, Policy};
+use dctrl_proto::v1::ActorLag;
 use dctrl_recovery::log_folder;
 use dctrl_settings::{Config, PriceSourceError};
 use dctrl_store::Store;
@@ -27,7 +27,6 @@ use dctrl_workers::{
     email::{Job, Reply, mailer},
     event_logger::{self, EventLoggerConfig},
     exchange_rates::FixedRateError,
-    machine::{self, Alerts, MachineNotifierConfig},
 };
 use thiserror::Error;
 
@@ -47,7 +46,6 @@ const ROSTERS_FILE: &str = "effects";
 pub enum WorkerKind {
     Chain,
     Price,
-    Machine,
     Log,
     Mail,
 }
@@ -88,7 +86,6 @@ pub enum WorkersError {
 pub(crate) struct BusWorkers {
     running: Vec<Running>,
     deadlines: DeadlineHandle,
-    alerts: Alerts,
     /// Empty while the federation has no wallet.
     chain: Arc<OnceLock<Board>>,
 }
@@ -129,13 +126,12 @@ impl BusWorkers {
         Arc::new(move |at_ms| handle.want(at_ms))
     }
 
-    /// The alerts of the machines and the workers.
+    /// The workers' alerts.
     pub(crate) fn alerts(&self) -> Arc<dyn Fn() -> Vec<String> + Send + Sync> {
-        let alerts = self.alerts.clone();
         let chain = self.chain.clone();
         let healths: Vec<_> = self.running.iter().map(Running::health).collect();
         Arc::new(move || {
-            let mut sentences = alerts.sentences();
+            let mut sentences = Vec::new();
             for health in &healths {
                 sentences.extend(health.troubles());
             }
@@ -174,7 +170,6 @@ impl BusWorkers {
 struct Settings<'a> {
     config: &'a Config,
     common: Common,
-    policy: Policy,
 }
 
 /// Starts all workers of a node.
@@ -193,14 +188,10 @@ pub(crate) fn start(
         let (store, key) = (store.clone(), identity.public_key());
         Arc::new(move || query::seat_of(&store.snapshot(), &key))
     };
-    let mut settings = Settings::new(config, membership, identity, context, ROSTERS_FILE, seat)?;
-    // What operators have decided since the genesis.
-    settings.policy = decided.policy.clone().unwrap_or_default();
-
-    let (machine, alerts) = settings.machine()?;
+    let settings = Settings::new(config, membership, identity, context, ROSTERS_FILE, seat)?;
     let (deadline_worker, deadlines) = deadlines::start(settings.common.clone())?;
     let (mut running, chain) = (
-        vec![settings.log()?, machine, deadline_worker],
+        vec![settings.log()?, deadline_worker],
         Arc::new(OnceLock::new()),
     );
     let common = settings.common.clone();
@@ -217,7 +208,6 @@ pub(crate) fn start(
     Ok(BusWorkers {
         running,
         deadlines,
-        alerts,
         chain,
     })
 }
@@ -257,7 +247,6 @@ fn start_one(kind: WorkerKind, config: &Config) -> Result<Running, RunError> {
     Ok(match kind {
         WorkerKind::Chain => bitcoin()?.chain()?,
         WorkerKind::Price => bitcoin()?.price()?,
-        WorkerKind::Machine => settings.machine()?.0,
         WorkerKind::Log => settings.log()?,
         WorkerKind::Mail => {
             let data = config.data.clone();
@@ -301,8 +290,6 @@ impl<'a> Settings<'a> {
                 seat,
                 clock: Arc::new(clock::now_ms),
             },
-
-            policy: membership.genesis.policy.clone().unwrap_or_default(),
         })
     }
 
@@ -314,14 +301,6 @@ impl<'a> Settings<'a> {
     fn log(&self) -> Result<Running, WorkersError> {
         let config = EventLoggerConfig::new(self.file(log_folder::EVENTS));
         Ok(event_logger::start(self.common.clone(), config)?)
-    }
-
-    fn machine(&self) -> Result<(Running, Alerts), WorkersError> {
-        let config = MachineNotifierConfig {
-            file: self.file(log_folder::ALERTS),
-            heartbeat_ms_max: u64::from(self.policy.heartbeat_ms_max),
-        };
-        Ok(machine::start(self.common.clone(), config)?)
     }
 }
 

@@ -22,7 +22,7 @@ use dctrl_ui::text::Language;
 use dctrl_vault::VaultHandle;
 use dctrl_workers::{
     email::VaultSender,
-    incidents::{Board, Heartbeat, IncidentMailer, IncidentWatch},
+    incidents::{Board, Heartbeat, IncidentMailer, IncidentWatch, MachineWatch},
     readiness::Readiness,
     upgrade::Upgrader,
 };
@@ -33,6 +33,7 @@ use crate::{run::RunError, vault::StartedVault};
 /// The incidents of one node.
 pub(crate) struct Incidents {
     watch: IncidentWatch,
+    board: Board,
     /// Those that the node's other parts find, by their ids.
     pub(crate) raised: Health,
 }
@@ -47,12 +48,13 @@ impl Incidents {
             raised.clone(),
             move |halt| admission.set_halt(halt),
         );
-        let live = Arc::clone(&gateway.live);
-        gateway.live = Arc::new(move || dctrl_api::LiveStatus {
-            incidents: board.incidents(),
-            ..live()
-        });
-        Self { watch, raised }
+        let (live, shown) = (Arc::clone(&gateway.live), board.clone());
+        gateway.live = Arc::new(move || shown.add_to(live()));
+        Self {
+            watch,
+            board,
+            raised,
+        }
     }
 }
 
@@ -140,6 +142,29 @@ impl Starter<'_> {
         self.start("upgrade", upgrader)
     }
 
+    fn incident_mailer(
+        &self,
+        vault: &VaultHandle,
+        server: &dctrl_workers::email::Server,
+        board: Board,
+    ) -> Result<Running, RunError> {
+        let (config, operator) = (self.config, &self.config.operator);
+        let sender = config.mail.from.rsplit('<').next().unwrap_or_default();
+        let sender = sender.trim_matches([' ', '>']);
+        let mailer = IncidentMailer {
+            gateway: self.gateway.clone(),
+            board,
+            vault: vault.clone(),
+            server: server.clone(),
+            to: operator.email.as_deref().unwrap_or(sender).to_owned(),
+            language: Language::find(&operator.language).unwrap_or_default(),
+            url: config.pages_url(),
+            after: Duration::from_secs(operator.alert_after_s),
+            file: config.log.dir.join("incidents-sent"),
+        };
+        self.start("incident-email", mailer.worker())
+    }
+
     /// Starts these workers. `instance` identifies the node's current disk.
     pub(crate) fn server_jobs(
         &self,
@@ -149,9 +174,20 @@ impl Starter<'_> {
         instance: u64,
         restart: &Restart,
     ) -> Result<Vec<Running>, RunError> {
-        let (config, Incidents { watch, raised }) = (self.config, incidents);
+        let (
+            config,
+            Incidents {
+                watch,
+                board,
+                raised,
+            },
+        ) = (self.config, incidents);
+        let after = Duration::from_secs(config.operator.alert_after_s);
+        let has_mail_server = !config.mail.host.is_empty();
+        let machines = MachineWatch::new(self.client(), board.clone(), after, has_mail_server);
         let mut all = vec![
             self.start("incidents", watch)?,
+            self.start("machines", machines)?,
             self.start("readiness", Readiness::new(self.client(), instance))?,
         ];
         all.extend(self.precautions(vault.map(|it| &it.vault), &raised, restart)?);
@@ -177,29 +213,7 @@ impl Starter<'_> {
             mail: Some(mail),
         }) = vault
         {
-            let sender = config
-                .mail
-                .from
-                .rsplit('<')
-                .next()
-                .unwrap_or_default()
-                .trim_matches([' ', '>']);
-            let mailer = IncidentMailer {
-                gateway: self.gateway.clone(),
-                vault: vault.clone(),
-                server: mail.server.clone(),
-                to: config
-                    .operator
-                    .email
-                    .as_deref()
-                    .unwrap_or(sender)
-                    .to_owned(),
-                language: Language::find(&config.operator.language).unwrap_or_default(),
-                url: config.pages_url(),
-                after: Duration::from_secs(config.operator.alert_after_s),
-                file: config.log.dir.join("incidents-sent"),
-            };
-            all.push(self.start("incident-email", mailer.worker())?);
+            all.push(self.incident_mailer(vault, &mail.server, board)?);
             let sender =
                 VaultSender::new(vault.clone(), mail.server.clone(), mail.dispatch.clone());
             let mut running = Running::new("account-email", self.health.clone());

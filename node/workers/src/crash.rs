@@ -8,10 +8,6 @@ pub const CRASH_POINTS: &[&str] = &[
     "effects.log.written",
     "effects.log.synced",
     "effects.log.torn_line_cut",
-    // Alerts of machines.
-    "effects.alerts.half_written",
-    "effects.alerts.written",
-    "effects.alerts.set_aside",
 ];
 
 #[cfg(test)]
@@ -20,10 +16,7 @@ mod tests {
 
     #[test]
     fn every_crash_point_stands_in_the_code_that_writes_the_file() {
-        let code = concat!(
-            include_str!("event_logger/segment.rs"),
-            include_str!("machine/alerts.rs"),
-        );
+        let code = include_str!("event_logger/segment.rs");
         for name in CRASH_POINTS {
             assert!(code.contains(&format!("(\"{name}\"")), "{name}");
         }

@@ -1,21 +1,22 @@
 //! Notices what is wrong with the federation or this server, and tells its operator.
 //!
 //! Nothing here needs a block to be made, so it works without a quorum. [`IncidentWatch`] keeps the
-//! [`Board`] up to date, which the status and the overview show. [`IncidentMailer`] sends one email
-//! for each entry.
+//! [`Board`] up to date, which the status and the overview show. [`MachineWatch`] adds the machines.
+//! [`IncidentMailer`] sends one email when an incident has lasted, and one when it is over.
 
 mod aftermath;
 mod find;
 mod heartbeat;
+mod machines;
 mod mailer;
 
 use std::{
     collections::VecDeque,
-    sync::{Arc, Mutex, PoisonError},
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
     time::{Duration, Instant},
 };
 
-use dctrl_api::Gateway;
+use dctrl_api::{Gateway, LiveStatus};
 use dctrl_client::worker::{Context, Error, Health, Next, Worker};
 use dctrl_host::clock;
 use dctrl_ledger::{StateRead, query};
@@ -25,6 +26,7 @@ use find::Facts;
 pub(crate) use find::is_about_bitcoin;
 pub use find::utc;
 pub use heartbeat::Heartbeat;
+pub use machines::MachineWatch;
 pub use mailer::IncidentMailer;
 
 const POLL: Duration = Duration::from_secs(1);
@@ -44,18 +46,47 @@ const RECOVERY_ROSTERS: u64 = 16;
 /// For how long after a recovery the things that it has left to do are listed.
 pub const AFTERMATH_MS: u64 = 14 * 24 * 60 * 60 * 1000;
 
+/// An incident that comes back within this time is the same one. `after` is how long one has to last.
+fn quiet_after(after: Duration) -> Duration {
+    (5 * after).min(Duration::from_secs(10 * 60))
+}
+
 /// The present incidents. Clones share them.
 #[derive(Clone, Debug, Default)]
-pub struct Board(Arc<Mutex<Vec<Incident>>>);
+pub struct Board(Arc<Mutex<Posted>>);
+
+#[derive(Debug, Default)]
+struct Posted {
+    /// Those of the federation and this server, most severe first.
+    incidents: Vec<Incident>,
+    machines: machines::Found,
+}
 
 impl Board {
-    /// The current incidents, most severe first.
+    fn lock(&self) -> MutexGuard<'_, Posted> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Why no block can be made, in words for anybody.
+    fn halt(&self) -> Option<String> {
+        let posted = self.lock();
+        posted
+            .incidents
+            .iter()
+            .find(|it| it.is_halt)
+            .map(find::for_buyers)
+    }
+
+    /// Adds all this to a node's status.
     #[must_use]
-    pub fn incidents(&self) -> Vec<Incident> {
-        self.0
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner)
-            .clone()
+    pub fn add_to(&self, mut live: LiveStatus) -> LiveStatus {
+        live.halt = self.halt();
+        let posted = self.lock();
+        live.incidents.clone_from(&posted.incidents);
+        live.unheard_machines.clone_from(&posted.machines.unheard);
+        live.alerts
+            .splice(..0, posted.machines.alerts.iter().cloned());
+        live
     }
 }
 
@@ -159,18 +190,9 @@ impl Worker for IncidentWatch {
             has_waited,
             is_moving,
         });
-        let halt = found.iter().find(|one| one.is_halt);
-        (self.set_halt)(halt.map(|one| {
-            Refusal::rule(
-                RefusalCode::Unavailable,
-                "node.halted",
-                find::for_buyers(one),
-            )
-        }));
-        let before = std::mem::replace(
-            &mut *self.board.0.lock().unwrap_or_else(PoisonError::into_inner),
-            found.clone(),
-        );
+        let before = std::mem::replace(&mut self.board.lock().incidents, found.clone());
+        let refusal = |why| Refusal::rule(RefusalCode::Unavailable, "node.halted", why);
+        (self.set_halt)(self.board.halt().map(refusal));
         for new in found
             .iter()
             .filter(|one| before.iter().all(|old| old.id != one.id))

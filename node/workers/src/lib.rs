@@ -17,7 +17,6 @@ pub mod event_logger;
 pub mod exchange_rates;
 pub mod incidents;
 pub mod indexes;
-pub mod machine;
 pub mod partners;
 pub mod readiness;
 pub mod sso;

@@ -70,9 +70,13 @@ fn section(action: &Description, messages: &BTreeMap<String, Message>) -> String
         Retention::ForEver => "",
         Retention::Passing => " Its receipt is kept for an hour after it expires.",
     };
+    let wait = match action.wait_ms / 1000 {
+        0 => String::new(),
+        seconds => format!(" A person [waits](../concepts/waiting.md) {seconds} seconds for it."),
+    };
     let body = body(&messages[action.payload], messages);
     format!(
-        "\n## {name}\n\n{summary}{kept}\n\n{body}\n```sh\ndctrl submit {name} '{example}'\n```\n"
+        "\n## {name}\n\n{summary}{kept}{wait}\n\n{body}\n```sh\ndctrl submit {name} '{example}'\n```\n"
     )
 }
 

@@ -45,6 +45,7 @@ fn quote() -> SignedAction {
         body: body(&[7; 32], [9; 16], 1_700_000_000_000, &payload).encode_to_vec(),
         key: vec![1; 32],
         signature: vec![2; 64],
+        received_at_ms: 0,
     }
 }
 

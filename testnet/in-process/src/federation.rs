@@ -160,6 +160,11 @@ impl Federation {
         self.wait_until_ready(node);
     }
 
+    /// Stops the last node for good.
+    pub fn stop_last_node(&mut self) {
+        self.nodes.pop();
+    }
+
     /// Waits until all nodes have caught up with the first one. Then asserts that their states are
     /// equal, that the books sum to zero, and that all goods are accounted for.
     #[track_caller]

@@ -180,6 +180,7 @@ impl World {
             key: key(by),
             signature: vec![0; 64],
             body: body.encode_to_vec(),
+            received_at_ms: 0,
         }
         .encode_to_vec();
         let block = BlockInput {

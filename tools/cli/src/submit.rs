@@ -10,6 +10,8 @@ pub(crate) mod memberships;
 pub(crate) mod rows;
 
 use std::cell::Cell;
+use std::error::Error;
+use std::iter::successors;
 use std::time::Duration;
 
 use clap::{Args, ValueEnum};
@@ -19,6 +21,7 @@ use dctrl_proto::consent::Pending;
 use dctrl_proto::{
     action::{Description, Payload, REQUEST_ID_BYTES, action_id},
     genesis::cluster_id,
+    status::from_status,
     v1::{ActionBody, Refusal, RefusalCode, SignedAction, Stage, SubmitReply, SubmitRequest},
 };
 use dctrl_ui::terminal::text;
@@ -32,6 +35,10 @@ use crate::{
 
 /// An action is void this long after its request id was made.
 const VALID_MS: u64 = 10 * 60 * 1000;
+/// The same for one that moves something, so that no frozen node can hold it until its sender has left.
+const URGENT_VALID_MS: u64 = 45_000;
+/// How long a command waits, unless it is told otherwise or something can move for longer.
+const TIMEOUT_MS: u32 = 20_000;
 /// Bytes of the time in a request id.
 const TIME_BYTES: usize = 6;
 /// Added to the wait on the node, for the way there and back.
@@ -43,10 +50,9 @@ pub struct SubmitArgs {
     /// The stage that the action must reach before the command returns
     #[arg(long, value_enum, default_value = "final")]
     wait: Wait,
-    /// Seconds to wait for that stage
-    #[arg(long, value_name = "SECONDS", default_value = "20",
-          value_parser = clap::value_parser!(u32).range(1..=120))]
-    timeout: u32,
+    /// Seconds to wait for that stage. The default is 20, or 30 for a purchase
+    #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(u32).range(1..=120))]
+    timeout: Option<u32>,
     /// Retry an earlier request, using the id that it printed. With the same arguments, the action
     /// takes effect only once. To create your own id, write the time in milliseconds since 1970 as
     /// 12 hex digits, followed by 20 random ones
@@ -62,7 +68,7 @@ impl SubmitArgs {
     pub(crate) fn usual() -> Self {
         Self {
             wait: Wait::Final,
-            timeout: 20,
+            timeout: None,
             request_id: None,
             fresh: false,
         }
@@ -123,8 +129,9 @@ impl RequestId {
     }
 
     /// When an action with this id becomes void, milliseconds since 1970.
-    pub(crate) fn expires_at_ms(self) -> u64 {
-        self.made_at_ms() + VALID_MS
+    pub(crate) fn expires_at_ms(self, name: &str) -> u64 {
+        let is_urgent = dctrl_proto::action::find(name).is_ok_and(Description::is_urgent);
+        self.made_at_ms() + if is_urgent { URGENT_VALID_MS } else { VALID_MS }
     }
 
     fn made_at_ms(self) -> u64 {
@@ -216,7 +223,8 @@ async fn sign(
     action: &Description,
     payload: Vec<u8>,
 ) -> Result<SignedAction, Failure> {
-    let (cluster, expires_at_ms) = (cluster_id(context.genesis()?), request.expires_at_ms());
+    let cluster = cluster_id(context.genesis()?);
+    let expires_at_ms = request.expires_at_ms(action.name);
     let body = ActionBody {
         cluster: cluster.to_vec(),
         name: action.name.to_owned(),
@@ -260,25 +268,50 @@ async fn hand_in(
     following: Vec<SignedAction>,
 ) -> Result<Answered<Outcome>, Failure> {
     let (id, request_id) = (action_id(&action), hex::encode(request.0));
+    let body = body_of(&action);
+    let urgent = dctrl_proto::action::find(&body.name)
+        .ok()
+        .filter(|it| it.is_urgent());
+    let wait_ms = urgent.and_then(|it| u32::try_from(it.wait_ms).ok());
+    let usual_ms = wait_ms.unwrap_or(0).max(TIMEOUT_MS);
+    let timeout_ms = args.timeout.map_or(usual_ms, |seconds| seconds * 1000);
     let message = SubmitRequest {
         action: Some(action),
         wait_for: Stage::from(args.wait).into(),
-        timeout_ms: args.timeout * 1000,
+        timeout_ms,
         prove: true,
         following,
     };
-    let timeout = Duration::from_secs(args.timeout.into()) + TRANSIT;
-    let sent = Cell::new(0);
+    let timeout = Duration::from_millis(timeout_ms.into()) + TRANSIT;
+    // How many nodes may have taken it, and why the others did not.
+    let (sent, halt) = (Cell::new(0), Cell::new(None));
     let answered = context
         .nodes
         .ask(timeout, async |mut client| {
             sent.set(sent.get() + 1);
-            client.submit(message.clone()).await
+            let answer = client.submit(message.clone()).await;
+            if let Err(status) = &answer {
+                let halted = from_status(status).filter(|it| it.rule == "node.halted");
+                let mut causes = successors(status.source(), |&it| it.source());
+                if halted.is_some() || causes.any(<dyn Error>::is::<tonic::ConnectError>) {
+                    sent.set(sent.get() - 1);
+                    halt.set(halted.or(halt.take()));
+                }
+            }
+            answer
         })
         .await
+        .map_err(|failure| match halt.take() {
+            Some(refusal) if sent.get() == 0 => Failure::Refused(refusal),
+            _ => failure,
+        })
         .inspect_err(|failure| {
             let repeated = (args.request_id.is_some() && !args.fresh) || sent.get() > 1;
             match failure {
+                // To send it again would be a new request, with nobody there.
+                Failure::Deadline(_) if wait_ms.is_some_and(|ms| ms <= timeout_ms) => {
+                    eprintln!("look it up later with: dctrl action {}", hex::encode(id));
+                }
                 Failure::Deadline(_) | Failure::Unreachable(_) => {
                     eprintln!("look it up later with: dctrl action {}", hex::encode(id));
                     eprintln!("the outcome is open; ask again with --request-id {request_id}");
@@ -287,20 +320,24 @@ async fn hand_in(
                 Failure::Refused(_) if repeated => eprintln!(
                     "this node does not take it now; what was handed in before may still \
                      take effect until {}: dctrl action {}",
-                    text::time(request.expires_at_ms()),
+                    text::time(body.expires_at_ms),
                     hex::encode(id)
                 ),
                 _ => {}
             }
         })?;
-    checked(context, request, id, answered).await
+    checked(context, request, (id, body.expires_at_ms), answered).await
+}
+
+fn body_of(action: &SignedAction) -> ActionBody {
+    prost::Message::decode(&*action.body).unwrap_or_default()
 }
 
 /// What a node says of an action, once its proof is checked.
 async fn checked(
     context: &Context,
     request: RequestId,
-    id: [u8; 32],
+    (id, expires_at_ms): ([u8; 32], u64),
     answered: Answered<SubmitReply>,
 ) -> Result<Answered<Outcome>, Failure> {
     let mut reply = answered.reply;
@@ -310,7 +347,7 @@ async fn checked(
             message: format!("{} answered for another action", answered.answered_by),
         });
     }
-    let signatures = prove::check(context, &mut reply, request.expires_at_ms()).await?;
+    let signatures = prove::check(context, &mut reply, expires_at_ms).await?;
     if reply.stage() == Stage::Expired {
         return Err(Failure::Refused(expired()));
     }
@@ -425,7 +462,11 @@ mod tests {
         let fresh = RequestId::fresh(1_750_000_000_123);
         let again = parse_request_id(&hex::encode(fresh.0)).unwrap();
         assert_eq!(again, fresh);
-        assert_eq!(again.expires_at_ms(), 1_750_000_000_123 + VALID_MS);
+        assert_eq!(
+            again.expires_at_ms("vend.cancel"),
+            1_750_000_000_123 + VALID_MS
+        );
+        assert_eq!(again.expires_at_ms("door.open"), 1_750_000_045_123);
     }
 
     #[test]

@@ -103,7 +103,7 @@ fn a_failure_of_the_machine_is_certain() {
         leads_to(bus, REQUEST, APPROVED);
         leads_to(bus, FAILURE, PLEASE_END);
     });
-    assert!(matches!(vended, Vended::Failed(_)));
+    assert!(matches!(vended, Vended::Jammed(_)));
 }
 
 #[test]

@@ -98,7 +98,7 @@ fn only_a_reported_failure_is_certain() {
         chooses(&machine, &rig);
         rig.driver.vend("A1", TIMEOUT)
     };
-    assert!(matches!(vend("c,ERR,VEND 3"), Vended::Failed(_)));
+    assert!(matches!(vend("c,ERR,VEND 3"), Vended::Jammed(_)));
     assert!(matches!(vend("c,ERR,VEND 1"), Vended::Failed(_)));
     assert!(matches!(vend("c,ERR,VEND 5"), Vended::Unknown(_)));
 }

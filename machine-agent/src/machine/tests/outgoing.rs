@@ -149,12 +149,13 @@ fn an_order_without_a_sequence_counts_neither_late_nor_after_a_restart() {
         frame: BusFrame::default(),
         body: BusBody {
             time_ms: EXPIRES - 59_999,
+            event: Some(Event::Door(dctrl_proto::v1::DoorOrder::default())),
             ..BusBody::default()
         },
         roster: 0,
         superseded: false,
     };
-    let counts = |bench: &Bench| bench.machine.is_fresh(bench.now, &order, 15_000);
+    let counts = |bench: &Bench| bench.machine.is_fresh(bench.now, &order);
     let mut bench = Bench::ready();
     assert!(counts(&bench));
     bench.pass(15_000);
@@ -200,7 +201,7 @@ fn with_a_lease_heartbeats_are_signs_of_life_until_it_is_half_over_or_something_
     bench.pass(20_000);
     bench.beacon_with_lease(2_171_000, 150_000);
     assert!(
-        !next(&mut bench, 10_000).0,
+        !next(&mut bench, 30_000).0,
         "a node held the heartbeat back"
     );
 }

@@ -36,7 +36,7 @@ pub(super) struct Shop {
     /// That of the site's accounts; empty if it keeps none.
     pub(super) currency: String,
     /// Until when the allowance lets fobs buy offline; 0 for not at all.
-    offline_until_ms: u64,
+    pub(super) offline_until_ms: u64,
     /// A node answers, but the federation has ordered nothing since it was last asked.
     pub(super) is_stalled: bool,
     /// What is chosen next is an empty bottle.
@@ -80,24 +80,21 @@ fn undone() -> String {
 }
 
 impl Inside {
-    fn is_cut_off(&self, now: Moment) -> bool {
-        self.is_offline(now) || self.shop.is_stalled
-    }
-
     /// Whether a choice goes into the basket, instead of asking the federation for a price.
     pub(super) fn uses_basket(&self, now: Moment) -> bool {
-        self.shop.is_fridge || (self.is_cut_off(now) && now.time_ms < self.shop.offline_until_ms)
+        self.shop.is_fridge || (self.is_offline(now) && now.time_ms < self.shop.offline_until_ms)
     }
 
     /// What is on the screen while nobody pays a price of the federation, if that is a basket.
     pub(super) fn shopping(&self, now: Moment, pictures: &Pictures) -> Option<Scene> {
-        let (shop, is_offline) = (&self.shop, self.is_cut_off(now));
+        let (shop, is_offline) = (&self.shop, self.is_offline(now));
         let is_busy = !shop.basket.lines.is_empty();
         let can_sell = !is_offline || now.time_ms < shop.offline_until_ms;
         let is_open = self.uses_basket(now)
             && can_sell
             && self.catalogue.is_loaded()
-            && self.catalogue.trouble().is_none();
+            && (self.catalogue.trouble().is_none()
+                || (is_offline && self.catalogue.is_open_offline()));
         let named = |line: &BasketLine| {
             (
                 account::line(line, &self.catalogue.name(&line.product_id)),
@@ -270,7 +267,7 @@ impl ScreenState {
             if !is_free || (inside.shop.basket.lines.is_empty() && !inside.uses_basket(now)) {
                 return false;
             }
-            let is_online = inside.shop.is_fridge && !inside.is_cut_off(now);
+            let is_online = inside.shop.is_fridge && !inside.is_offline(now);
             let shop = &mut inside.shop;
             if shop.basket.begin_paying(now.boot_ms) {
                 shop.is_returning = false;
@@ -314,9 +311,9 @@ impl ScreenState {
     }
 
     /// The federation has not answered in time. `sale` is what it was asked to charge, if anything.
-    pub(in crate::screen) fn stalled(&self, sale: Option<Request>) {
+    pub(crate) fn stalled(&self, sale: Option<Request>) {
         self.at_shop(|Inside { shop, .. }, _| {
-            shop.is_stalled = shop.offline_until_ms > 0;
+            shop.is_stalled = true;
             sale.into_iter().for_each(|sale| shop.request(sale));
         });
     }
@@ -371,6 +368,10 @@ impl ScreenState {
 
     pub(crate) fn count_sold(&self, lines: &[BasketLine]) {
         self.at_shop(|inside, _| inside.catalogue.count_sold(lines));
+    }
+
+    pub(crate) fn count_failure(&self, slot: &str) {
+        self.at_shop(|inside, _| inside.catalogue.count_failure(slot));
     }
 
     /// Takes the wallet from rules that a quorum has signed.

@@ -7,6 +7,7 @@ use dctrl_proto::v1::{
 
 use super::*;
 use crate::screen::checkout::tests::{checkout, settle, vend, wallet};
+use crate::screen::keys::Key;
 
 fn body(event: Event) -> BusBody {
     BusBody {
@@ -183,4 +184,61 @@ fn a_choice_on_the_machine_clears_the_last_purchase_unless_its_code_is_worth_mon
             !is_cleared
         );
     }
+}
+
+#[test]
+fn a_purchase_that_waits_for_its_buyer_is_called_with_one_press_and_shown_again() {
+    let folder = tempfile::tempdir().unwrap();
+    let (screen_state, asks) = screen_state(&folder);
+    screen_state.choose("A1");
+    let Ok(Ask::Price { claim, .. }) = asks.try_recv() else {
+        panic!("no price is asked for");
+    };
+    let hear = |height, state| {
+        let mut vend = vend(&wallet(1), &claim, state);
+        (vend.slot, vend.quoted_by) = ("A1".into(), "machine/m1".into());
+        vend.awaits_call = state == VendState::Authorised;
+        let mut body = body(Event::Vend(VendChanged { vend: Some(vend) }));
+        body.height = height;
+        screen_state.hear(body, true);
+    };
+    hear(1, VendState::PaymentSeen);
+    screen_state.lock().checkout.free(Moment::default());
+    hear(2, VendState::Authorised);
+    screen_state.press(&Key::Next);
+    screen_state.press(&Key::Choose);
+    assert!(matches!(asks.try_recv(), Ok(Ask::Call { vend_id }) if vend_id == "v1"));
+    // If it jams, its buyer needs the claim code.
+    hear(3, VendState::Credited);
+    assert!(matches!(scene(&screen_state), Scene::Buying(it) if it.code == claim.text()));
+    assert_eq!(screen_state.lock().catalogue.waiting_at("A1*"), None);
+}
+
+#[test]
+fn nothing_is_offered_while_sales_are_paused() {
+    let folder = tempfile::tempdir().unwrap();
+    let (screen_state, _asks) = screen_state(&folder);
+    let mut changed = dctrl_proto::v1::RulesChanged::default();
+    let paused = &mut changed.rules.get_or_insert_default().paused;
+    paused.push(Default::default());
+    paused[0].set_part(dctrl_proto::v1::FederationPart::Sales);
+    screen_state.hear(body(Event::Rules(changed)), false);
+    assert!(matches!(scene(&screen_state), Scene::Broken(_)));
+}
+
+#[test]
+fn without_a_quorum_it_sells_offline_although_the_ledger_still_has_its_goodbye() {
+    let folder = tempfile::tempdir().unwrap();
+    let (screen_state, _asks) = screen_state(&folder);
+    let machine = Some(Machine {
+        id: "m1".into(),
+        enabled: true,
+        heartbeat_at_ms: 1,
+        ..Machine::default()
+    });
+    screen_state.hear(body(Event::Machine(MachineChanged { machine })), false);
+    screen_state.lock().shop.offline_until_ms = u64::MAX;
+    assert!(matches!(scene(&screen_state), Scene::Broken(_)));
+    screen_state.stalled(None);
+    assert!(matches!(scene(&screen_state), Scene::Shopping(_)));
 }

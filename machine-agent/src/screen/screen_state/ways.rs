@@ -1,8 +1,9 @@
 //! The screen state's part in fobs, cash and doors.
 
+use dctrl_proto::action::Payload;
 use dctrl_proto::currency::cash_price;
 use dctrl_proto::fob::Tap;
-use dctrl_proto::v1::{Vend, VendState, Verdict};
+use dctrl_proto::v1::{FobPay, Vend, VendState, Verdict};
 use dctrl_ui::t;
 
 use super::{Ask, Inside, ScreenState};
@@ -30,6 +31,8 @@ pub(super) struct Ways {
     pub(super) takes_fobs: bool,
     /// The vend whose buyer wants to pay on the chain instead of by Lightning.
     pub(super) on_chain_for: String,
+    /// The vend whose fob got no answer, and until when that payment could still count.
+    abandoned: Option<(String, u64)>,
     /// For the price at hand.
     takes_cash: bool,
 }
@@ -119,6 +122,20 @@ impl ScreenState {
             pad.hitch(now_ms, wish, hitch);
             None
         });
+    }
+
+    /// The buyer is told that their fob's payment got no answer, or is trying again.
+    pub(in crate::screen) fn abandon(&self, vend_id: Option<&str>) {
+        let mut inside = self.lock();
+        let until_ms = inside.now().boot_ms + FobPay::ACTION.wait_ms;
+        inside.ways.abandoned = vend_id.map(|id| (id.to_owned(), until_ms));
+    }
+
+    /// The vend that must not come out although that payment may still count.
+    pub(crate) fn abandoned(&self) -> Option<String> {
+        let inside = self.lock();
+        let (id, until_ms) = inside.ways.abandoned.clone()?;
+        (inside.now().boot_ms < until_ms).then_some(id)
     }
 
     pub(in crate::screen) fn asks_for_pin(&self) -> bool {

@@ -144,7 +144,9 @@ impl Service {
                 if reached.stage() >= wanted {
                     Ok(reply(reached))
                 } else {
-                    Err(stage::too_late(wanted, &reached, timeout))
+                    let within_ms = self.moves_within_ms(&question.name).await;
+                    let is_over = within_ms.is_some_and(|ms| timeout.as_millis() >= ms.into());
+                    Err(stage::too_late(wanted, &reached, timeout, is_over))
                 }
             }
         }
@@ -167,7 +169,7 @@ impl Service {
                 )))
             }
             Some(reached) if reached.stage() < wanted => {
-                Err(stage::too_late(wanted, &reached, timeout))
+                Err(stage::too_late(wanted, &reached, timeout, false))
             }
             Some(reached) => Ok(Response::new(reached)),
         }

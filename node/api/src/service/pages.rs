@@ -245,14 +245,16 @@ impl Service {
         only_fob_readers: bool,
     ) -> Answer<Vec<MachineView>> {
         let asker = self.asker_for("machine.*.status", &site_ids)?;
-        let site_ids = site_ids.into_inner();
+        let (site_ids, live) = (site_ids.into_inner(), (self.gateway.live)());
         self.read_texts(asker, move |snapshot, reader, _| {
             let find = if only_fob_readers {
                 query::fob_readers_at
             } else {
                 query::machines_at
             };
-            Ok(find(snapshot, reader, site_ids, with_unowned, now_ms()))
+            let mut views = find(snapshot, reader, site_ids, with_unowned, now_ms());
+            live.complete(&mut views);
+            Ok(views)
         })
         .await
     }
@@ -287,16 +289,31 @@ impl Service {
             .await
     }
 
-    /// The policy in force, and the height at which it took effect.
+    /// As [`query::holding_quotes`].
     ///
     /// # Errors
     /// The store cannot be read.
-    pub async fn current_policy(&self) -> Result<(Policy, u64), Refusal> {
-        self.read_state(|state| {
-            let policy = query::decided_genesis(state).policy.unwrap_or_default();
-            Ok((policy, query::policy_since(state).0))
-        })
-        .await
+    pub async fn holding_quotes(&self, machine_id: MachineId) -> Result<Vec<Vend>, Refusal> {
+        self.read_state(move |state| Ok(query::holding_quotes(state, &machine_id)))
+            .await
+    }
+
+    /// As [`query::moves_within_ms`], for the action with this name.
+    pub async fn moves_within_ms(&self, name: &str) -> Option<u64> {
+        let action = dctrl_proto::action::find(name)
+            .ok()
+            .filter(|it| it.is_urgent())?;
+        let found = self.read_state(move |state| Ok(query::moves_within_ms(state, action)));
+        found.await.ok()?
+    }
+
+    /// The policy in force.
+    ///
+    /// # Errors
+    /// The store cannot be read.
+    pub async fn current_policy(&self) -> Result<Policy, Refusal> {
+        self.read_state(|state| Ok(query::decided_genesis(state).policy.unwrap_or_default()))
+            .await
     }
 
     /// A member's record as a guest, if they come from a partner.

@@ -194,6 +194,7 @@ impl Identity {
             key: self.public_key.to_vec(),
             signature,
             body,
+            received_at_ms: 0,
         }
     }
 }

@@ -113,6 +113,7 @@ impl SignInLink {
             body: action::body(cluster, request_id, self.expires_at_ms, &add).encode_to_vec(),
             key: self.signer.to_vec(),
             signature: self.signature.to_vec(),
+            received_at_ms: 0,
         }
     }
 }

@@ -11,10 +11,12 @@ use tokio_stream::{Stream, wrappers::ReceiverStream};
 
 /// Proxies close connections on which nothing comes for a minute.
 const ALIVE_EVERY: Duration = Duration::from_secs(15);
+/// Some things change without any progress, such as a halt.
+const READ_EVERY: Duration = Duration::from_secs(3);
 
 /// Sends a `change` event whenever `read_version` returns a new version, starting from `seen`. It
-/// is called each time `progress` changes. The stream ends when `read_version` returns `None`, the
-/// page is closed, or `stopped` becomes true.
+/// is called each time `progress` changes, and every few seconds. The stream ends when it returns `None`,
+/// the page is closed, or `stopped` becomes true.
 pub fn changes<P, F>(
     mut progress: watch::Receiver<P>,
     mut stopped: watch::Receiver<bool>,
@@ -42,6 +44,7 @@ where
             }
             tokio::select! {
                 changed = progress.changed() => if changed.is_err() { return },
+                () = tokio::time::sleep(READ_EVERY) => {}
                 () = events.closed() => return,
                 _ = stopped.wait_for(|stopped| *stopped) => return,
             }
@@ -84,6 +87,15 @@ mod tests {
         progress.send(()).unwrap();
         let part = parts.next().await.unwrap().unwrap();
         assert!(part.starts_with(b"event: change"), "{part:?}");
+        *text.lock().unwrap() = "changed without progress";
+        assert!(
+            parts
+                .next()
+                .await
+                .unwrap()
+                .unwrap()
+                .starts_with(b"event: change")
+        );
         stop.send(true).unwrap();
         assert!(parts.next().await.is_none());
     }

@@ -209,6 +209,7 @@ pub async fn list<S: Source>(
     };
     let mut all: Vec<Todo> = status.incidents.iter().map(incident).collect();
     all.extend(clock_difference(&status, now_ms).map(|text| Todo::new(text, "")));
+    all.extend(machines::unheard(&status.unheard_machines));
     all.extend(club::list(source, &person).await?);
     all.extend(club::cards(&person, &records));
     all.extend(machines::tools(&person, &records));
@@ -227,7 +228,6 @@ pub async fn list<S: Source>(
         .alerts
         .iter()
         .filter(|alert| !subjects(alert).any(|id| looked_after.contains(id)))
-        .filter(|alert| !is_halted || !alert.ends_with(" is silent"))
         .filter(|alert| status.incidents.iter().all(|one| one.text != **alert));
     all.extend(alerts.map(|alert| match Todo::new(recorded(alert), "") {
         todo if alert.starts_with("Lightning") => todo.at("/desk/lightning", t!("to-do-review")),

@@ -180,6 +180,7 @@ impl Supervisor {
                 key: identity.public_key().to_vec(),
                 signature: identity.sign(&signing_bytes(&body)).to_vec(),
                 body,
+                received_at_ms: 0,
             };
             if let Err(refusal) = entrance.pipeline.submit(signed.encode_to_vec().into()) {
                 tracing::debug!(%refusal, "a side chain does not take a machine's key now");

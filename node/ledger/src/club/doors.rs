@@ -97,14 +97,8 @@ pub(crate) fn all(state: &dyn StateRead) -> Vec<Entrance> {
         .collect()
 }
 
-fn order(scope: &mut Scope<'_>, machine_id: &MachineId, nonce: u64, verdict: Verdict) {
-    scope.emit(
-        &format!("machine.{machine_id}.door"),
-        Event::Door(DoorOrder {
-            nonce,
-            verdict: verdict.into(),
-        }),
-    );
+fn order(scope: &mut Scope<'_>, machine_id: &MachineId, order: DoorOrder) {
+    scope.emit(&format!("machine.{machine_id}.door"), Event::Door(order));
 }
 
 /// When somebody may enter, or why never.

@@ -161,6 +161,7 @@ impl Unsigned {
             body: body.to_vec(),
             key: key.to_vec(),
             signature: vec![0; 64],
+            received_at_ms: 0,
         }
     }
 }

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use dctrl_proto::action::{Description, Role};
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     KeyLimits, KeyOrigin, MachineId, Member, MemberId, MemberStatus, Refusal, SignedAction,
@@ -133,6 +134,15 @@ pub(crate) struct Caller {
 }
 
 impl Caller {
+    /// When the person behind this action stops waiting for a movement. It is 0 if the protocol
+    /// version has no such limit.
+    pub(crate) fn waits_until_ms(&self, view: &View<'_>, action: &Description) -> u64 {
+        match view.has(Change::NothingMovesLate) {
+            true => self.signed.received_ms(view.time_ms) + action.wait_ms,
+            false => 0,
+        }
+    }
+
     /// Looks up the signer. Fails if the key is unknown.
     pub(crate) fn identify(state: &dyn StateRead, envelope: &Envelope) -> Result<Self, Refusal> {
         let principal =

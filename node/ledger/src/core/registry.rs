@@ -11,7 +11,7 @@ use dctrl_proto::v1::Refusal;
 use crate::StateRead;
 use crate::core::caller::{Caller, Principal};
 use crate::core::personal::ActionTexts;
-use crate::core::refuse::{invalid, not_found};
+use crate::core::refuse::{ensure, invalid, not_found, precond};
 use crate::core::scope::{Scope, View};
 use crate::core::wording::{nearest_action, quoted};
 use crate::core::{budget, feature, personal, wire};
@@ -123,6 +123,12 @@ impl ActionKind {
 
     fn admit(&self, caller: &Caller, view: &View<'_>) -> Result<(), Refusal> {
         let is_open_to = |signer| self.description.is_open_to(signer);
+        let until_ms = caller.waits_until_ms(view, self.description);
+        let is_late = self.description.is_urgent() && (1..=view.time_ms).contains(&until_ms);
+        ensure(!is_late, || {
+            let seconds = self.description.wait_ms / 1000;
+            precond(reason!("action.late", seconds))
+        })?;
         view.features()
             .try_for_each(|it| (it.blocks_key)(view, caller, self.description))?;
         caller.require_at_home(view, self.description)?;

@@ -63,6 +63,11 @@ pub(crate) struct View<'v> {
 }
 
 impl View<'_> {
+    /// Whether the protocol version in force includes this change.
+    pub(crate) fn has(&self, change: Change) -> bool {
+        change.is_in(self.protocol_version)
+    }
+
     /// The features of the protocol version, for calling a hook.
     pub(crate) fn features(&self) -> impl Iterator<Item = &'static Feature> + use<> {
         feature::of(self.protocol_version)

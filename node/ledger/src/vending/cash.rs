@@ -3,10 +3,14 @@
 
 mod count;
 
+use dctrl_proto::action::Payload;
 use dctrl_proto::currency::cash_price;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::VendState::{self, Credited, Dispensed, Failed, Reserved, Uncertain};
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{CashBox, CashMoved, ChangeOrder, Condition, MachineId, Vend, VendCash};
+use dctrl_proto::v1::{
+    CashBox, CashMoved, ChangeOrder, Condition, MachineId, MachineReport, Vend, VendCash,
+};
 
 use crate::StateRead;
 use crate::core::feature::Feature;
@@ -15,14 +19,20 @@ use crate::money::vend_records;
 use crate::vending::{catalogue, conditions, vends};
 
 const CURRENCIES_MAX: usize = 4;
-/// Who put a coin in longer ago has gone: neither goods nor change come out for it.
-const PRESENT_MS: u64 = 120_000;
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "cash",
     actions: actions![CashCount],
     ..Feature::NONE
 };
+
+/// Who put a coin in longer ago has gone: neither goods nor change come out for it.
+fn present_ms(scope: &Scope<'_>) -> u64 {
+    match scope.has(Change::NothingMovesLate) {
+        true => MachineReport::ACTION.wait_ms,
+        false => 120_000,
+    }
+}
 
 /// Nothing if the machine has too many other currencies.
 fn box_of<'c>(condition: &'c mut Condition, currency: &str) -> Option<&'c mut CashBox> {
@@ -100,7 +110,7 @@ pub(crate) fn moved(scope: &mut Scope<'_>, machine_id: &MachineId, moved: &CashM
             .saturating_add(i64::from(moved.taken) - i64::from(moved.given));
         it.owed = it.owed.saturating_sub(moved.given.into());
     });
-    let is_present = scope.time_ms().saturating_sub(at_ms) < PRESENT_MS;
+    let is_present = scope.time_ms().saturating_sub(at_ms) < present_ms(scope);
     let Some((mut vend, mut cash)) =
         taker(scope, machine_id, moved).filter(|_| is_present && moved.taken > 0)
     else {
@@ -116,6 +126,7 @@ pub(crate) fn moved(scope: &mut Scope<'_>, machine_id: &MachineId, moved: &CashM
     cash.kept += u64::from(moved.taken);
     cash.paid = cash.kept >= cash.price.into();
     if vend.cash.insert(cash).paid {
+        vend.waits_until_ms = at_ms.min(scope.time_ms()) + present_ms(scope);
         vends::pay_in_cash(scope, &mut vend);
     } else {
         vends::save(scope, &vend);
@@ -131,7 +142,7 @@ pub(crate) fn follow(scope: &mut Scope<'_>, vend: &mut Vend, from: VendState) {
     let back = std::mem::replace(&mut cash.kept, kept) - kept;
     cash.change += back;
     if back > 0 {
-        cash.withheld = from == Uncertain || scope.time_ms() >= cash.seen_ms + PRESENT_MS;
+        cash.withheld = from == Uncertain || scope.time_ms() >= cash.seen_ms + present_ms(scope);
     }
     owe(
         scope,

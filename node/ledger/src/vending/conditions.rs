@@ -12,6 +12,7 @@ use crate::core::records::{RecordEvent, Source};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::jobs::email;
+use crate::vending::incidents::{self, troubles};
 
 pub(crate) const CONDITIONS: &[u8] = b"condition/";
 const READINGS_MAX: usize = 128;
@@ -68,7 +69,8 @@ pub(crate) fn forget_readings(scope: &mut Scope<'_>, machine_id: &MachineId) {
     );
 }
 
-/// Stores a sensor reading from a report. Each sensor's alarm is emailed at most once an hour.
+/// Stores a sensor reading from a report. An alarm is emailed at once, but only once an hour. Further
+/// ones have to last, like other [`incidents`].
 pub(crate) fn read(scope: &mut Scope<'_>, machine: &Machine, report: &MachineReport) {
     let mut condition = of(scope, &machine.id);
     let readings = &mut condition.readings;
@@ -86,10 +88,14 @@ pub(crate) fn read(scope: &mut Scope<'_>, machine: &Machine, report: &MachineRep
         time_ms: report.observed_at_ms.min(scope.time_ms()),
         mailed_ms: before.mailed_ms,
     };
-    if reading.alarm && !before.alarm && scope.time_ms() >= before.mailed_ms + HOUR_MS {
+    let trouble = troubles::of_reading(&machine.id, &reading);
+    let is_known = (condition.incidents.iter()).any(|it| it.id == trouble.id && it.ended_ms == 0);
+    let is_new = reading.alarm && !before.alarm && !is_known;
+    if is_new && scope.time_ms() >= before.mailed_ms + HOUR_MS {
         reading.mailed_ms = scope.time_ms();
-        email::officers::alarm(scope, machine, &reading.words);
+        email::officers::alarm(scope, machine, &trouble.text);
+        incidents::add(scope, &mut condition, trouble);
     }
-    readings.insert(at, reading);
+    condition.readings.insert(at, reading);
     save(scope, condition);
 }

@@ -146,6 +146,9 @@ pub(crate) fn move_stock(
     lines: &[BasketLine],
     is_back: bool,
 ) {
+    if !is_back {
+        crate::vending::incidents::pace::count_sale(scope, machine_id);
+    }
     for line in lines.iter().filter(|line| !line.returned) {
         let slot = catalogue::slot(scope, machine_id, &line.slot).ok();
         let Some(mut slot) = slot.filter(|slot| slot.product_id == line.product_id) else {

@@ -17,6 +17,7 @@ pub(crate) mod records;
 pub(crate) mod sellable;
 
 use dctrl_proto::order::NO_RECEIPT;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{Genesis, Machine, Refusal};
 
 use crate::core::caller::{Principal, hold_key};
@@ -54,6 +55,15 @@ pub(crate) static FEATURE: Feature = Feature {
 
 /// Incarnation of a machine that never lost its journal.
 pub(crate) const FIRST_INCARNATION: u32 = 1;
+
+/// Notes that the machine is working on this vend, if others wait behind it. The caller saves that.
+fn note_movement(scope: &Scope<'_>, machine: &mut Machine, vend: &dctrl_proto::v1::Vend) -> bool {
+    let matters = scope.has(Change::NothingMovesLate) && !machine.queue.is_empty();
+    if matters {
+        machine.moved_at_ms = vend.ordered_at_ms().unwrap_or_default();
+    }
+    matters
+}
 
 /// Saves and emits the machine.
 pub(crate) fn save(scope: &mut Scope<'_>, machine: Machine) {

@@ -3,7 +3,7 @@
 //! ```text
 //! Quoted -> Reserved <-> PaymentSeen <-> Underpaid        waits for money
 //!              |             |              |
-//!              +------> Authorised <--------+             waits for the machine;
+//!              +------> Authorised <--------+             waits for the machine or a call;
 //!              |             |                            from a tab or by Lightning at once
 //!              |             |
 //!           Expired      Dispatched -> Accepted           waits for a receipt
@@ -13,6 +13,7 @@
 //! ```
 
 mod actions {
+    pub(super) mod call;
     pub(super) mod cancel;
     pub(super) mod quote;
     pub(super) mod redeem_claim;
@@ -58,7 +59,7 @@ use crate::vending::{cash, lightning};
 pub(crate) static FEATURE: Feature = Feature {
     name: "vends",
     tables: &[keys::TABLES],
-    actions: actions![VendQuote, VendCancel, VendResolve, ClaimRedeem],
+    actions: actions![VendQuote, VendCall, VendCancel, VendResolve, ClaimRedeem],
     records: &[records::VENDS],
     deadlines: &[&deadline::QUEUE],
     check_invariants: Some(audit::check_invariants),
@@ -78,9 +79,6 @@ const HISTORY_STEPS_MAX: usize = 64;
 
 /// How long a vend waits for a payment seen in time to become deep enough: 24 h.
 pub(crate) const SEEN_WAIT_MS: u64 = 24 * 60 * 60 * 1000;
-
-/// How long a paid vend waits for its machine before the payer is credited: 10 min.
-pub(crate) const QUEUE_WAIT_MS: u64 = 10 * 60 * 1000;
 
 /// The vend that an order of the machine's present incarnation was for.
 pub(crate) fn ordered(
@@ -141,6 +139,7 @@ pub(crate) fn step(scope: &mut Scope<'_>, vend: &mut Vend, to: VendState, detail
         "vend {id} cannot go from {from:?} to {to:?}"
     );
     vend.set_state(to);
+    vend.awaits_call &= to == Authorised;
     if from == Uncertain {
         vend.set_held_reason(HeldReason::Unspecified);
         scope.delete(keys::uncertain(&vend.id));

@@ -13,7 +13,7 @@ use crate::common::{Federation, MACHINE, NODES, OPERATOR, STAFF};
 use crate::fobs::{give, id, tap};
 use crate::sites::{BOB, grant, two_sites};
 
-fn report(all: &mut Federation, more: Value) {
+pub(crate) fn report(all: &mut Federation, more: Value) {
     let number = query::machine(&all.state, &"m1".into())
         .unwrap()
         .last_report_number
@@ -44,7 +44,7 @@ fn price(all: &mut Federation) -> Vend {
     all.vend(&id)
 }
 
-fn condition(all: &Federation, reader: &Reader) -> Option<Condition> {
+pub(crate) fn condition(all: &Federation, reader: &Reader) -> Option<Condition> {
     query::machines(&all.state, reader, 1, "", &"m1".into(), 0)
         .rows
         .remove(0)
@@ -197,15 +197,15 @@ fn pay_in_each_order(step: usize) {
 }
 
 #[test]
-fn an_alarm_is_mailed_once_an_hour_at_most_and_a_reset_forgets_it() {
+fn an_alarm_that_comes_and_goes_is_mailed_once_and_a_reset_forgets_it() {
     let mut all = club();
     grant(&mut all, OPERATOR, "hall", "bob", &["operator"]);
     all.post();
-    for _ in 0..2 {
+    for emails in [&[MailKind::Alarm][..], &[]] {
         for alarm in [false, true, false, true] {
             report(&mut all, json!({"words": "warm", "alarm": alarm}));
         }
-        assert_eq!(all.post(), [MailKind::Alarm]);
+        assert_eq!(all.post(), emails);
         all.wait(HOUR);
     }
     assert!(condition(&all, &Reader::Officer).unwrap().readings[0].alarm);

@@ -7,8 +7,8 @@ use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{
     FiatPrice, Machine, MachineId, MachineSet, Member, MemberChange, MemberId, MemberSet,
-    MemberStatus, Outcome, PriceObserve, Product, ProductSet, Refusal, Sats, SlotRestock, SlotSet,
-    Vend, VendCancel, VendQuote, VendState,
+    MemberStatus, PriceObserve, Product, ProductSet, Refusal, Sats, SlotRestock, SlotSet, Vend,
+    VendCancel, VendQuote, VendState,
 };
 
 fn product(sats: u64, expected_version: u64) -> ProductSet {
@@ -146,37 +146,15 @@ fn nothing_is_quoted_that_could_not_be_dispensed() {
 fn the_last_unit_is_sold_once() {
     let mut federation = Federation::new();
     federation.submit(STAFF, &restock(0, 9, "counted")).unwrap();
-    federation.quote();
-    assert_eq!(federation.try_quote("A1").unwrap_err().rule, "slot.stock");
-    federation.wait(600_000);
-    federation.quote();
-}
-
-#[test]
-fn one_caller_cannot_hold_a_machines_whole_stock_unpaid() {
-    const HELD_MAX: u32 = 8;
-    let mut federation = Federation::new();
-    let first = federation.quote();
-    for _ in 1..HELD_MAX {
-        federation.quote();
-    }
-    let refusal = federation.try_quote("A1").unwrap_err();
-    assert_eq!(refusal.rule, "vend.open_quotes");
-    assert_eq!(federation.stock(), (10 - HELD_MAX, HELD_MAX, 0));
-    // Others still buy, and whoever pays may ask again.
-    federation.guest_quote();
+    let [first, second] = [(); 2].map(|()| federation.quote());
     federation.pay(&first, 1, PRICE);
-    federation.quote();
-    assert!(federation.try_quote("A1").is_err());
-    // A seen payment that is too small frees nothing, the expiry does.
-    federation.finish(&first, Outcome::Dispensed);
-    federation.wait(600_000);
-    federation.heartbeat(true);
-    federation.quote();
+    assert_eq!(federation.try_quote("A1").unwrap_err().rule, "slot.stock");
+    federation.pay(&second, 2, PRICE);
+    assert_eq!(federation.vend(&second.id).credited_sats, Sats(PRICE));
 }
 
 #[test]
-fn a_price_that_is_given_up_leaves_its_unit_to_others_and_a_late_payer_the_credit() {
+fn a_price_that_is_given_up_leaves_a_late_payer_the_credit() {
     let mut federation = Federation::new();
     let (given_up, seen) = (federation.quote(), federation.quote());
     let cancel = |vend: &Vend| VendCancel {
@@ -186,7 +164,6 @@ fn a_price_that_is_given_up_leaves_its_unit_to_others_and_a_late_payer_the_credi
     let by_another = federation.submit(MACHINE, &cancel(&given_up));
     assert_eq!(rule(by_another), "vend.quoted_by");
     federation.submit(ALICE, &cancel(&given_up)).unwrap();
-    assert_eq!(federation.stock(), (9, 1, 0));
     assert_eq!(federation.vend(&given_up.id).state(), VendState::Expired);
     let again = federation.submit(ALICE, &cancel(&given_up));
     assert_eq!(rule(again), "vend.state");

@@ -81,7 +81,8 @@ fn expect(all: &mut Federation, number: u128, verdict: Verdict) {
         orders,
         [Event::Door(DoorOrder {
             nonce: 5,
-            verdict: verdict.into()
+            verdict: verdict.into(),
+            expires_at_ms: 0,
         })]
     );
     all.wait(2_000);

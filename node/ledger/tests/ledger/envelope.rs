@@ -136,7 +136,7 @@ fn the_same_action_twice_has_one_effect_and_one_receipt() {
     let action = federation.action(ALICE, &quote());
     let receipts = federation.block(&[action.clone(), action.clone()]);
     assert_eq!(receipts.len(), 1);
-    assert_eq!(federation.stock(), (9, 1, 0));
+    assert_eq!(federation.quote().address_index, 1);
     let admitted = admit(&federation.state, federation.now_ms, &action).unwrap();
     assert_eq!(admitted.already.as_ref(), Some(&receipts[0]));
     assert!(federation.block(std::slice::from_ref(&action)).is_empty());

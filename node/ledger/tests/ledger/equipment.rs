@@ -149,7 +149,7 @@ fn goods_go_to_another_site_with_their_lots_and_none_gets_lost_or_sold_twice() {
     }
     all.does(OPERATOR, "slot.visit", json!({"machine_id": "m1", "slot": "A1", "added": 3, "lot": "L7", "best_before": "2027-06-30"}));
     let send = |units: u32, to: &str| json!({"machine_id": "m1", "slot": "A1", "units": units, "to_site_id": to});
-    all.quote();
+    all.hold_unit();
     assert_eq!(
         [send(13, "yard"), send(0, "yard"), send(1, "moon")].map(|it| all.says(
             OPERATOR,

@@ -366,7 +366,7 @@ fn a_stall_of_the_federation_extends_the_quote() {
     federation.now_ms = vend.expires_at_ms - 10;
     let paid = payment(&vend, 1, PRICE);
     federation.confirm(&paid, 100);
-    assert_eq!(federation.state_of(&vend), Dispatched);
+    assert!(federation.vend(&vend.id).awaits_call);
 }
 
 #[test]

@@ -78,6 +78,7 @@ impl Federation {
             body,
             key,
             signature,
+            received_at_ms: 0,
         }
     }
 

@@ -176,6 +176,7 @@ fn a_payment_seen_in_time_may_confirm_after_the_expiry() {
     federation.wait(600_000);
     assert_eq!(federation.state_of(&vend), PaymentSeen);
     federation.confirm(&paid, 100);
+    federation.call(crate::common::ALICE, &vend);
     assert_eq!(federation.state_of(&vend), Dispatched);
 }
 

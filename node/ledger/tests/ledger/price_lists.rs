@@ -63,6 +63,7 @@ fn a_price_holds_from_its_day_and_an_open_quote_keeps_its_own() {
     all.wait(5 * 60_000);
     assert_eq!(guests(&mut all), 1_800);
     all.pay(&open, 1, PRICE);
+    all.call(MACHINE, &open);
     all.finish(&open, Outcome::Dispensed);
     assert_eq!(all.balance("income:sales"), -1_500);
     for (day, sats) in [("2027-02-06", 900), ("2027-02-07", 1_800)] {

@@ -188,6 +188,16 @@ fn the_price_turns_with_the_hour_of_the_site() {
 }
 
 #[test]
+fn a_cheaper_price_is_quoted_only_once_at_a_time() {
+    let mut all = club();
+    let half = "(i64.shr_u (call $number (i32.const 0)) (i64.const 1))";
+    decide(&mut all, deploy("rule", &[("promotion", half)]));
+    let quote = json!({"machine_id": "m1", "slot": "A1", "member_id": "bob"});
+    let open = [(); 2].map(|()| all.makes(BOB, "vend.quote", quote.clone()));
+    assert_eq!(open.map(|id| all.vend(&id).price_sats.0), [750, PRICE]);
+}
+
+#[test]
 fn each_second_purchase_is_cheaper_once_and_as_the_page_has_said() {
     let mut all = club();
     let half = "(i64.shr_u (call $number (i32.const 0)) (i64.and (call $number (i32.const 7)) (i64.const 1)))";

@@ -55,7 +55,7 @@ fn lots(all: &Federation) -> Vec<String> {
 #[test]
 fn a_count_that_differs_needs_a_reason_and_is_shrinkage() {
     let mut all = hall();
-    all.quote();
+    all.hold_unit();
     for (said, rule) in [
         (json!({"counted": 8, "reason": " "}), "slot.shrinkage"),
         (json!({"counted": 11}), "slot.shrinkage"),

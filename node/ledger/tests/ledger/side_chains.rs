@@ -126,6 +126,7 @@ fn readings_count_once_and_only_from_the_key_that_two_nodes_name() {
             key: key.public(),
             signature: key.sign(&signing_bytes(&body)),
             body,
+            received_at_ms: 0,
         };
         let applied = side::apply(
             &chain,

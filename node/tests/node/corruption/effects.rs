@@ -1,7 +1,6 @@
-//! What effects keep: the event log, the alerts, the chain notifier's cursor, the
+//! What effects keep: the event log, the chain notifier's cursor, the
 //! rosters that were believed and where the present nodes are.
 
-use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
@@ -9,9 +8,8 @@ use dctrl_bitcoin::{Hash, Tip, notifier::cursor};
 use dctrl_client::follow::{Federation, NodeEndpoints, Rosters, RostersError};
 use dctrl_consensus::RosterStep;
 use dctrl_proto::v1::{BlockApplied, BusBody, Node, NodeRoster, RosterNode, bus_body::Event};
-use dctrl_recovery::log_folder::{self, ALERTS, CURSOR, EVENTS};
+use dctrl_recovery::log_folder::{self, CURSOR, EVENTS};
 use dctrl_workers::event_logger::{Log, verify};
-use dctrl_workers::machine::{Alert, AlertFile, AlertKind};
 use prost::Message;
 use tempfile::TempDir;
 
@@ -67,20 +65,6 @@ fn tip(height: u32) -> Tip {
     }
 }
 
-/// Those that are open at that height.
-fn alerts(height: u64) -> BTreeSet<Alert> {
-    let kinds = [
-        AlertKind::Silent,
-        AlertKind::Sensor("tilt".to_owned()),
-        AlertKind::NotReady(format!("slot {} is stuck", height % 10)),
-    ];
-    let at = |number: usize| Alert {
-        machine: format!("m{}", height / 20 + number as u64),
-        kind: kinds[number].clone(),
-    };
-    (0..kinds.len()).map(at).collect()
-}
-
 fn roster() -> NodeRoster {
     let node = |number: u8| RosterNode {
         node: Some(Node {
@@ -128,11 +112,9 @@ impl Logs {
 
     fn grow(&mut self, after: u64, last: u64) {
         let live = self.live();
-        let mut file = AlertFile::open(&live.join(ALERTS)).unwrap();
         for height in after + 1..=last {
             log(&live.join(EVENTS), height - 1, height);
             self.hashes.push(verify(&live.join(EVENTS)).unwrap().hash);
-            file.update(&alerts(height), 1_000 * height).unwrap();
         }
         cursor::write(&live.join(CURSOR), tip(u32::try_from(last).unwrap())).unwrap();
         let rosters = Rosters::open(&self.federation, &live.join(ROSTERS)).unwrap();
@@ -146,7 +128,7 @@ impl Logs {
         let (folder, older) = (home.path().join("log"), self.home.path().join("older"));
         copy(&self.live(), &folder);
         let all = files_of(&folder);
-        let part = *chance.one(&[EVENTS, ALERTS, CURSOR, ROSTERS, ENDPOINTS]);
+        let part = *chance.one(&[EVENTS, CURSOR, ROSTERS, ENDPOINTS]);
         let of_part: Vec<_> = all.iter().filter(|file| file.starts_with(part)).collect();
         let file = *chance.one(&of_part);
         let others: Vec<_> = all.iter().map(|other| folder.join(other)).collect();
@@ -156,7 +138,6 @@ impl Logs {
         let named = !damages.is_empty();
         let (kind, (found, healed)) = match part {
             EVENTS => ("effects-events", self.events(&folder.join(EVENTS), named)),
-            ALERTS => ("effects-alerts", alerts_after(&folder.join(ALERTS))),
             CURSOR => ("effects-cursor", cursor_after(&folder.join(CURSOR))),
             ROSTERS => ("effects-rosters", self.rosters(&folder.join(ROSTERS))),
             _ => ("effects-places", self.endpoints(&folder)),
@@ -248,16 +229,6 @@ impl Found {
             None => Self::Nothing,
         }
     }
-}
-
-fn alerts_after(path: &Path) -> (Found, bool) {
-    let ever: BTreeSet<_> = (1..=HEIGHT).flat_map(alerts).collect();
-    let mut file = AlertFile::open(path).unwrap();
-    let is_true = file.open_alerts().is_subset(&ever);
-    let found = if is_true { Found::True } else { Found::Other };
-    file.update(&alerts(HEIGHT), 1).unwrap();
-    let again = AlertFile::open(path).unwrap();
-    (found, *again.open_alerts() == alerts(HEIGHT))
 }
 
 fn cursor_after(path: &Path) -> (Found, bool) {

@@ -54,8 +54,11 @@ impl ErrorPage {
     /// An error that happened after an action was submitted.
     pub(crate) fn after_action(refusal: Refusal, back: impl Into<String>) -> Self {
         let mut error = Self::before_payment(refusal, back);
-        if error.refusal.code() == RefusalCode::Unavailable {
-            error.money = t!("error-it-may-still-happen");
+        match (error.refusal.code(), error.refusal.rule.as_str()) {
+            (_, "node.halted") => {}
+            (_, super::service::UNCONFIRMED) => error.money.clear(),
+            (RefusalCode::Unavailable, _) => error.money = t!("error-it-may-still-happen"),
+            _ => {}
         }
         error
     }

@@ -28,6 +28,8 @@ use crate::Site;
 pub(crate) const PAGE_ROWS: u32 = 1_000;
 /// How long a submitted action may wait to be ordered.
 const EXPIRY_MS: u64 = 60_000;
+/// The error code of a movement that was not confirmed while anybody could be expected to wait.
+pub(crate) const UNCONFIRMED: &str = "web.unconfirmed";
 /// How long a page waits for an invoice.
 const INVOICE_WAIT: Duration = Duration::from_secs(5);
 
@@ -123,11 +125,8 @@ impl Site {
     }
 
     pub(crate) async fn current_policy(&self) -> Result<CurrentPolicy, Refusal> {
-        let (policy, since_height) = self.service.current_policy().await?;
-        Ok(CurrentPolicy {
-            policy,
-            since_height,
-        })
+        let policy = self.service.current_policy().await?;
+        Ok(CurrentPolicy { policy })
     }
 
     pub(crate) async fn vend(&self, id: &str) -> Result<Vend, Refusal> {
@@ -220,14 +219,26 @@ impl Site {
 
     /// Submits a signed action. Returns the id of its subject once it is final.
     pub(crate) async fn submit(&self, action: SignedAction) -> Result<String, Refusal> {
+        // The page waits for as long as anything could move, so that it can say that nothing will.
+        let name = ActionBody::decode(&*action.body).unwrap_or_default().name;
+        let urgent = self.service.moves_within_ms(&name).await;
         let request = SubmitRequest {
             action: Some(action),
             wait_for: Stage::Final.into(),
+            timeout_ms: urgent.map_or(0, |ms| ms.try_into().unwrap_or(0)),
             ..SubmitRequest::default()
         };
-        subject(reply_or_refusal(
-            self.service.submit(Request::new(request)).await,
-        )?)
+        match self.service.submit(Request::new(request)).await {
+            Err(status) if urgent.is_some() && status.code() == tonic::Code::DeadlineExceeded => {
+                let message = t!("error-not-confirmed-in-time");
+                Err(Refusal::rule(
+                    RefusalCode::Unavailable,
+                    UNCONFIRMED,
+                    message,
+                ))
+            }
+            answer => subject(reply_or_refusal(answer)?),
+        }
     }
 
     /// Submits a signed action without waiting for its block. Returns whether the node has taken it.

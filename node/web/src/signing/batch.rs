@@ -1,6 +1,5 @@
 //! The actions of one form, from the moment that they can be signed until all have been submitted.
 
-use dctrl_proto::{action::Payload as _, v1::VendQuote};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use dctrl_host::clock::now_ms;
@@ -83,9 +82,9 @@ pub(crate) fn notice(user: &CurrentUser) -> Markup {
     }
 }
 
-/// A purchase that waits longer would be dispensed after its buyer has left. The time is rounded, so
+/// Not even a dishonest node can hold a purchase or an opening back for longer. The time is rounded, so
 /// that a form which is sent twice in a row makes the same action.
-fn purchase_expiry_ms() -> u64 {
+fn urgent_expiry_ms() -> u64 {
     const STEP_MS: u64 = 30_000;
     (now_ms() + STEP_MS).next_multiple_of(STEP_MS)
 }
@@ -121,8 +120,8 @@ impl Batch {
                 action,
                 payload: payload.clone(),
                 request_id,
-                expires_at_ms: if action.name == VendQuote::NAME {
-                    expires_at_ms.min(purchase_expiry_ms())
+                expires_at_ms: if action.is_urgent() {
+                    expires_at_ms.min(urgent_expiry_ms())
                 } else {
                     expires_at_ms
                 },

@@ -274,6 +274,7 @@ async fn finish(
         body,
         key: user.key.to_vec(),
         signature: signature.to_vec(),
+        received_at_ms: 0,
     });
     let signed = signed.collect();
     Ok(Json(json!({"then": batch.run(&user, &id, signed).await?})).into_response())

@@ -1,6 +1,6 @@
-//! Handles a guest's forms: choosing a product, cancelling, and paying with play money.
+//! Handles a guest's forms: choosing a product, calling it, cancelling, and paying with play money.
 
-use std::{sync::Arc, time::Instant};
+use std::sync::Arc;
 
 use axum::{
     body::Body,
@@ -10,8 +10,8 @@ use axum::{
 };
 use dctrl_http::is_from_here;
 use dctrl_proto::{
-    claim::{CLAIM_SECRET_BYTES, ClaimKey},
-    v1::{MachineId, Refusal, RefusalCode, Sats, VendCancel, VendQuote},
+    claim::{CLAIM_SECRET_BYTES, ClaimKey, call_bytes},
+    v1::{MachineId, Refusal, RefusalCode, Sats, VendCall, VendCancel, VendQuote},
 };
 use dctrl_ui::{components::stage::Step, features::vend};
 
@@ -20,13 +20,12 @@ use crate::{
     common::{error::ErrorPage, query, response},
 };
 
-/// The error code for a key that has reserved too many units of a machine.
-const FULL: &str = "vend.open_quotes";
 /// The size limit of a posted form.
 const FORM_BYTES_MAX: usize = 4 * 1024;
 
 register! {
     public("/m/{machine}/buy", post(choose));
+    public("/pay/{vend}/call", post(call));
     public("/pay/{vend}/cancel", post(cancel));
     public("/pay/{vend}/play", post(play));
 }
@@ -69,30 +68,64 @@ async fn choose(
         claim_key: key.public(),
         ..VendQuote::default()
     };
-    let vend = quote_for_guest(&app, &quote).await.map_err(error)?;
+    let vend = quote_for_guest(&app.site, &quote).await.map_err(error)?;
     Ok(response::redirect(&format!(
         "/pay/{vend}?code={}",
         hex::encode(secret)
     )))
 }
 
-/// Asks for a quote with the node's key, and returns the vend's id.
-pub(super) async fn quote_for_guest(app: &AppState, quote: &VendQuote) -> Result<String, Refusal> {
-    let mut quoted = app.site.submit_as_node(quote).await;
-    if quoted.as_ref().is_err_and(|refusal| refusal.rule == FULL)
-        && let Some(vend_id) = app
-            .open_quotes
-            .take_abandoned(&quote.machine_id, Instant::now())
-    {
-        // If that guest still pays, their claim code gets the money back.
-        let _ = app.site.submit_as_node(&VendCancel { vend_id }).await;
-        quoted = app.site.submit_as_node(quote).await;
+/// Asks for a quote with the node's key. If an unpaid one of this node is in its way, that is cancelled.
+pub(super) async fn quote_for_guest(
+    site: &crate::Site,
+    quote: &VendQuote,
+) -> Result<String, Refusal> {
+    let refusal = match site.submit_as_node(quote).await {
+        Err(it) if ["vend.open_quotes", "slot.stock"].contains(&it.rule.as_str()) => it,
+        answer => return answer,
+    };
+    let mut unpaid = site
+        .service
+        .holding_quotes(quote.machine_id.clone())
+        .await?;
+    unpaid.retain(|it| refusal.rule != "slot.stock" || it.slot == quote.slot);
+    for vend_id in unpaid.into_iter().map(|it| it.id) {
+        if site.submit_as_node(&VendCancel { vend_id }).await.is_ok() {
+            return site.submit_as_node(quote).await;
+        }
     }
-    quoted.inspect(|vend_id| app.open_quotes.add(vend_id, &quote.machine_id))
+    Err(refusal)
 }
 
-/// Cancels a vend, so that others can buy the product at once. The checkout page stays available in
-/// case the guest has just paid.
+/// Calls the product of a paid vend. The claim code in the address shows that the guest is its buyer.
+async fn call(
+    State(app): State<Arc<AppState>>,
+    Path(id): Path<String>,
+    RawQuery(query): RawQuery,
+    headers: HeaderMap,
+) -> Result<Response, ErrorPage> {
+    let (site, back) = (&app.site, purchase(&id, query.as_deref()));
+    let error = |refusal| ErrorPage::after_purchase(refusal, back.clone());
+    require_same_origin(&headers).map_err(error)?;
+    let vend = site.vend(&id).await.map_err(error)?;
+    let claim = super::checkout::claim_of(query.as_deref(), &vend);
+    // Otherwise it has been called already, or is somebody else's. The checkout page shows that.
+    if let Some((_, key)) = claim.filter(|_| vend.awaits_call) {
+        let signature = key.sign(&call_bytes(site.cluster(), &id));
+        let call = VendCall {
+            vend_id: id,
+            signature,
+        };
+        match site.submit_as_node(&call).await {
+            // A second press has overtaken this one.
+            Err(it) if it.rule == "vend.call" => {}
+            called => drop(called.map_err(error)?),
+        }
+    }
+    Ok(response::redirect(&back))
+}
+
+/// Cancels a vend. The checkout page stays available in case the guest has just paid.
 async fn cancel(
     State(app): State<Arc<AppState>>,
     Path(id): Path<String>,

@@ -13,7 +13,7 @@ use dctrl_proto::{
 };
 use dctrl_ui::{
     components::{checkout::Checkout, page::Page, stage::Step},
-    features::vend,
+    features::{quote::quoted, vend},
     format::money,
 };
 use maud::{Markup, html};
@@ -37,11 +37,25 @@ const AGAIN_LATE_S: u32 = 60;
 
 register! { public("/pay/{vend}", get(page)).help("members/buy"); }
 
-/// The claim code in the query string, if it belongs to this vend.
-fn code_of(query: Option<&str>, vend: &Vend) -> Option<String> {
+/// The claim code in the query string with its key, if it belongs to this vend.
+pub(super) fn claim_of(query: Option<&str>, vend: &Vend) -> Option<(String, ClaimKey)> {
     let code = field(query.unwrap_or_default().as_bytes(), "code")?;
     let secret: [u8; CLAIM_SECRET_BYTES] = hex::decode(&code).ok()?.try_into().ok()?;
-    (ClaimKey::new(&secret)?.public() == vend.claim_key).then_some(code)
+    let key = ClaimKey::new(&secret)?;
+    (key.public() == vend.claim_key).then_some((code, key))
+}
+
+fn code_of(query: Option<&str>, vend: &Vend) -> Option<String> {
+    claim_of(query, vend).map(|(code, _)| code)
+}
+
+/// Why its machine could not deliver now, if the buyer is about to pay or is waiting for it.
+pub(super) async fn outage(site: &Site, vend: &Vend) -> Option<String> {
+    if !vend.awaits_call && !matches!(vend::stage(vend).step, Step::Pay | Step::Coming) {
+        return None;
+    }
+    let view = site.machines(&vend.machine_id).await.ok()?.pop()?;
+    Some(view.not_sellable).filter(|why| !why.is_empty())
 }
 
 async fn page(
@@ -60,10 +74,10 @@ async fn page(
         .products([vend.product_id.clone()].into())
         .await
         .map_err(error)?;
-    app.open_quotes.mark_viewed(&id);
+    let outage = outage(site, &vend).await;
     let policy = site.current_policy().await.map_err(error)?;
     let product = products.get(&vend.product_id).cloned().unwrap_or_default();
-    let product = policy.quoted(&product, &vend);
+    let product = quoted(&product, &vend);
     let stage = policy.stage(&vend);
     let code = code_of(query.as_deref(), &vend);
     let params = QueryParams::parse(query.as_deref().unwrap_or_default());
@@ -72,7 +86,7 @@ async fn page(
     let others = site.others.iter();
     let others = others.map(|other| format!("{}/pay/{id}{query}", other.trim_end_matches('/')));
     let others: Vec<String> = others.collect();
-    let live = live::path(&vend);
+    let live = live::path(&vend, outage.is_some());
     let ended = stage.step.is_end();
     let frame = Page {
         title: &stage.word,
@@ -83,10 +97,15 @@ async fn page(
         ..Page::default()
     };
     let main = html! {
-        (stage.mark())
+        @if outage.is_none() { (stage.mark()) }
         h1 { (product.name) }
         @if vend.can_take_card() && !vend.has_late_card_payment && !params.text(guest::PAID).is_empty() {
             p role="status" { (t!("cards-guest-waiting")) }
+        } @else if let Some(why) = &outage {
+            p role="status" {
+                @if stage.step == Step::Pay { (t!("vend-do-not-pay-now")) } @else { (t!("vend-paid-but-stuck")) }
+                " " (dctrl_ui::text::recorded(why))
+            }
         } @else if stage.step == Step::Pay && !vend.takes_bitcoin() {
             p { (t!("cards-guest-pay")) }
             div class="acts" { (guest::button(site, &vend, &query)) (cancel(&vend, &query)) }
@@ -97,6 +116,7 @@ async fn page(
                 (checkout.request.invoice_text())
             }
         }
+        @if vend.awaits_call && code.is_some() && outage.is_none() { (collect(&vend, &query)) }
         @if vend.has_late_card_payment && stage.step != Step::Over { p { (t!("cards-guest-extra")) } }
         @if !vend.redeemed_by.is_empty() && !stage.sentence.ends_with(&t!("vend-redeemed")) { p { (t!("vend-redeemed")) } }
         @if let Some((code, worth)) = code.as_ref().zip(vend::claim_code_note(&vend)) { (claim(code, &worth)) }
@@ -133,6 +153,14 @@ fn actions(
             (top_up::other_way(&checkout.request, &at, params))
             (guest::button(site, vend, query))
             @if vend.received_sats == Sats::ZERO { (cancel(vend, query)) }
+        }
+    }
+}
+
+fn collect(vend: &Vend, query: &str) -> Markup {
+    html! {
+        form class="acts" method="post" action={"/pay/" (vend.id) "/call" (query)} {
+            button class="act" id="call" { (t!("vend-collect")) }
         }
     }
 }

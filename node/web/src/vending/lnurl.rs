@@ -6,10 +6,7 @@
 //!
 //! No answer has a `successAction`, because Electrum refuses to pay when there is one.
 
-use std::{
-    sync::Arc,
-    time::{Duration, Instant},
-};
+use std::{sync::Arc, time::Duration};
 
 use axum::{
     Extension, Json,
@@ -27,7 +24,6 @@ use dctrl_ui::{format::money, text};
 use ring::digest::{SHA256, digest};
 use serde_json::{Value, json};
 
-use super::buy::quote_for_guest;
 use crate::{
     AppState, Site,
     common::{
@@ -205,7 +201,7 @@ async fn slot_metadata(site: &Site, machine_id: &MachineId, slot: &str) -> Resul
     .to_string())
 }
 
-/// A vend with an open invoice that no wallet has yet. Scanning again reserves no second product.
+/// A vend with an open invoice that no wallet has yet. Scanning again makes no second one.
 async fn reserve(app: &Arc<AppState>, quote: &VendQuote, client: Client) -> Result<Vend, Refusal> {
     let site = &app.site;
     if let Some(id) = app.open_quotes.scanned(&quote.machine_id, &quote.slot) {
@@ -223,20 +219,7 @@ async fn reserve(app: &Arc<AppState>, quote: &VendQuote, client: Client) -> Resu
         return Err(unable());
     }
     count(&app.scans, client)?;
-    // Somebody whose payment has failed scans again, and must find the last can.
-    for vend_id in app
-        .open_quotes
-        .take_stale_scans(&quote.machine_id, &quote.slot, Instant::now())
-    {
-        if site
-            .vend(&vend_id)
-            .await
-            .is_ok_and(|vend| vend.bolt11().is_some())
-        {
-            let _ = site.submit_as_node(&VendCancel { vend_id }).await;
-        }
-    }
-    let vend_id = quote_for_guest(app, quote).await?;
+    let vend_id = super::buy::quote_for_guest(site, quote).await?;
     let vend = site
         .with_invoice(|| site.vend(&vend_id), Vend::awaits_invoice)
         .await?;
@@ -244,7 +227,8 @@ async fn reserve(app: &Arc<AppState>, quote: &VendQuote, client: Client) -> Resu
         let _ = site.submit_as_node(&VendCancel { vend_id }).await;
         return Err(unable());
     }
-    app.open_quotes.mark_scanned(&vend_id, &quote.slot);
+    app.open_quotes
+        .mark_scanned(&vend_id, &quote.machine_id, &quote.slot);
     // It must not keep a stopping node's store open.
     let app = Arc::downgrade(app);
     tokio::spawn(async move {

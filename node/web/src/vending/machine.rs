@@ -129,7 +129,8 @@ fn slots(admin: &Admin, view: &MachineView, machine: &Machine, products: &[Produ
             .find(|it| it.id == slot.product_id)
             .map(|it| slot.offers(it))
             .unwrap_or_default();
-        let status = match todo::unserved(machine, &slot.slot) {
+        let jammed = slot.is_jammed().then(|| t!("to-do-slot-jammed"));
+        let status = match todo::unserved(machine, &slot.slot).or(jammed) {
             Some(why) => Cell::from("").with_html(
                 html! { (parts::tag(Tone::Bad, &t!("machine-cannot-sell"))) small { (why) } },
             ),

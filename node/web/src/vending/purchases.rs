@@ -143,6 +143,8 @@ async fn page(user: CurrentUser, Path(id): Path<String>) -> Result<Response, Err
         (t!("common-price"), price),
         (t!("machines-machine"), names::machine(&machine)),
     ];
+    let is_stuck =
+        !machine.not_sellable.is_empty() && (one.awaits_call || stage.step == Step::Coming);
     let site_id = machine.machine.unwrap_or_default().site;
     let (title, stage) = match stage.step {
         Step::Take if is_fresh => (
@@ -161,21 +163,33 @@ async fn page(user: CurrentUser, Path(id): Path<String>) -> Result<Response, Err
                 ..stage
             },
         ),
+        _ if is_stuck => {
+            let why = dctrl_ui::text::recorded(&machine.not_sellable);
+            let sentence = format!("{} {why}", t!("vend-paid-but-stuck"));
+            (name.clone(), Stage { sentence, ..stage })
+        }
         _ => (name.clone(), stage),
     };
     let main = html! {
-        div class="result" data-waiting=[(!stage.step.is_end()).then_some(500)] {
+        div class="result" data-waiting=[(!stage.step.is_end() && !one.awaits_call).then_some(500)] {
             (stage.mark())
             h1 { (title) }
             p { (stage.sentence) }
             div class="acts" {
-                @if stage.step.is_end() { a class="act" href="/me" { (t!("basket-page-done")) } }
+                @if one.awaits_call { (collect(&one.id)) }
+                @else if stage.step.is_end() { a class="act" href="/me" { (t!("basket-page-done")) } }
                 @else { a class="act third" href=(path(&one.id)) { (t!("admin-fobs-look-again")) } }
             }
         }
         @if stage.step == Step::Take { (receipt::section(&user, &site_id, time_ms(&one), &one.id, &facts).await?) }
     };
     Ok(user.page(&title, &main))
+}
+
+fn collect(id: &str) -> Markup {
+    let button = html! { button class="act" id="call" { (t!("vend-collect")) } };
+    let body = serde_json::json!({"vend_id": id});
+    dctrl_ui::components::form::signed_then("vend.call", &body, &path(id), &button)
 }
 
 /// A member's latest purchases.

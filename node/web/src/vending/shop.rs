@@ -8,6 +8,7 @@ use axum::{
 };
 use dctrl_proto::v1::{MachineView, Product, Refusal, RefusalCode, Slot, Status};
 use dctrl_ui::components::goods::{self, Good};
+use dctrl_ui::features::vend;
 use maud::{Markup, html};
 
 use super::photos::Photos;
@@ -40,7 +41,8 @@ pub(crate) async fn machines(State(app): State<Arc<AppState>>) -> Result<Respons
 fn machine_card(view: &MachineView) -> Markup {
     let machine = view.machine.clone().unwrap_or_default();
     let sells = view.not_sellable.is_empty();
-    let full = view.slots.iter().filter(|slot| slot.stock > 0).count();
+    let on_sale = |slot: &&Slot| slot.trouble(Some(&machine)).is_none();
+    let full = view.slots.iter().filter(on_sale).count();
     html! {
         a class={"good" (if sells { "" } else { " none" })} href={"/m/" (machine.id)} {
             span class="what" {
@@ -64,17 +66,13 @@ pub(crate) fn goods(
     has_account: bool,
 ) -> Vec<(Slot, Good)> {
     let machine = view.machine.as_ref();
-    let served = machine.and_then(|machine| machine.served.as_ref());
     let good = |slot: &Slot| {
         let Some(product) = products.get(&slot.product_id) else {
             return Good::empty(&slot.slot);
         };
-        let is_served = served.is_none_or(|served| served.slots.contains(&slot.slot));
-        let missing = match (slot.stock, is_served, view.not_sellable.is_empty()) {
-            (0, _, _) => t!("machine-sold-out"),
-            (_, false, _) => t!("shop-out-of-order"),
-            (_, _, false) => t!("shop-not-now"),
-            _ => String::new(),
+        let missing = match vend::missing(slot, machine) {
+            why if why.is_empty() && !view.not_sellable.is_empty() => t!("shop-not-now"),
+            why => why,
         };
         let good = Good::new(&slot.slot, &slot.offers(product), &status.rates, |_| false);
         let needs_no_rate = has_account || status.network.is_empty();

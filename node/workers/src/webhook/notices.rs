@@ -7,8 +7,11 @@
 use dctrl_api::Decryptor;
 use dctrl_ledger::query;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{BusBody, PromiseKind, PromiseState, SiteId, Standing};
-use dctrl_ui::{t, text::Language};
+use dctrl_proto::v1::{BusBody, Condition, PromiseKind, PromiseState, SiteId, Standing};
+use dctrl_ui::{
+    t,
+    text::{Language, recorded},
+};
 
 /// The topics that have notices, each with a name for translations.
 pub const NOTICES: [(&str, &str); 6] = [
@@ -76,18 +79,7 @@ fn sentence(
                 _ => return None,
             }
         }
-        Event::Condition(it) => {
-            let raised = it
-                .readings
-                .iter()
-                .filter(|it| it.alarm && it.mailed_ms == now_ms);
-            let reading = raised.max_by_key(|it| it.time_ms)?;
-            t!(
-                "notice-alarm",
-                machine = it.machine_id,
-                words = dctrl_ui::text::recorded(&reading.words)
-            )
-        }
+        Event::Condition(it) => of_machine(it, now_ms)?,
         Event::Membership(it)
             if it.site_id == site_id
                 && it.standing() == Standing::Applied
@@ -96,5 +88,24 @@ fn sentence(
             t!("notice-application", club = club)
         }
         _ => return None,
+    })
+}
+
+/// What has just begun or ended at a machine.
+fn of_machine(condition: &Condition, now_ms: u64) -> Option<String> {
+    let mut raised = condition.readings.iter();
+    let alarm = raised
+        .find(|it| it.alarm && it.mailed_ms == now_ms)
+        .map(|it| {
+            let (machine, words) = (&condition.machine_id, recorded(&it.words));
+            t!("notice-alarm", machine = machine, words = words)
+        });
+    alarm.or_else(|| {
+        let mut all = condition.incidents.iter();
+        let it = all.rfind(|it| it.since_ms.max(it.ended_ms) == now_ms)?;
+        Some(match it.ended_ms {
+            0 => recorded(&it.text),
+            _ => t!("recorded-incident-over", why = recorded(&it.text)),
+        })
     })
 }

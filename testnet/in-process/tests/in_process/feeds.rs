@@ -245,7 +245,7 @@ fn a_chat_gets_each_chosen_event_once_and_nothing_that_is_private() {
         "A member writes",
         "The club has a new",
         "A tool is",
-        "A sensor",
+        "A machine jams",
         "Somebody applies",
     ];
     fields.extend(kinds.map(|it| (it, "yes")));

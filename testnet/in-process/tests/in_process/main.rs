@@ -33,6 +33,7 @@ mod lightning;
 mod manual;
 mod members;
 mod operators;
+mod outages;
 mod outbox;
 mod partners;
 mod personal_data;

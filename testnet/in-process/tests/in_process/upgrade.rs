@@ -103,3 +103,16 @@ fn a_quorum_of_operators_switches_without_waiting() {
     approve(&federation, 2);
     wait_for_the_switch(&federation);
 }
+
+#[test]
+fn before_the_switch_a_guests_unpaid_quote_makes_way_for_the_next_guest() {
+    let federation = start(1);
+    let _machine = federation.start_machine();
+    let count = "stock visit m1 A1 --counted 1 --reason counted";
+    federation.operator().cli(count);
+    let mut guest = federation.browser();
+    let form = guest.open("/m/m1").form("", "Club-Mate", &[]);
+    for _ in 0..2 {
+        assert!(guest.send(&form).path().starts_with("/pay/"));
+    }
+}

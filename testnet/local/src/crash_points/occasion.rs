@@ -7,7 +7,6 @@ use std::{
 };
 
 use anyhow::{Context, Result};
-use dctrl_workers::machine::{Alert, AlertFile, AlertKind};
 
 /// When a point is passed, and so what has to be done for it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -22,10 +21,6 @@ pub(super) enum Occasion {
     Restart,
     /// It starts behind a log whose last line has no end.
     TornLog,
-    /// It starts with an alert open that is over.
-    OldAlert,
-    /// The same, in a file that is to begin anew.
-    LongAlerts,
     /// A block of the federation.
     Block,
     /// A block of the chain.
@@ -44,7 +39,7 @@ pub(super) enum Occasion {
 
 /// Points by what they begin with; the first that fits counts. What is not here
 /// is the store's, which has processes of its own for it.
-const OCCASIONS: [(&str, Occasion); 22] = [
+const OCCASIONS: [(&str, Occasion); 20] = [
     ("node.ballast.removed", Occasion::LittleRoom),
     ("node.acknowledge.", Occasion::Block),
     ("node.", Occasion::EmptyFolder),
@@ -56,8 +51,6 @@ const OCCASIONS: [(&str, Occasion); 22] = [
     ("effects.log.torn_line_cut", Occasion::TornLog),
     ("effects.log.", Occasion::Block),
     ("effects.cursor.", Occasion::ChainBlock),
-    ("effects.alerts.set_aside", Occasion::LongAlerts),
-    ("effects.alerts.", Occasion::OldAlert),
     ("follow.rosters.", Occasion::NewRoster),
     ("agent.after_safe_state", Occasion::AgentStart),
     ("agent.after_journal_open", Occasion::AgentStart),
@@ -68,9 +61,6 @@ const OCCASIONS: [(&str, Occasion); 22] = [
     ("agent.after_adopted", Occasion::NewIncarnation),
     ("agent.", Occasion::Vend),
 ];
-
-/// Longer than the file of alerts becomes before it begins anew, bytes.
-const LONG_ALERTS_BYTES: usize = 9 << 20;
 
 impl Occasion {
     /// `None` if the point is the store's.
@@ -92,18 +82,11 @@ impl Occasion {
 
     /// Changes the files of a node that does not run.
     pub(super) fn prepare_node(self, node: &Path) -> Result<()> {
-        let (log, alerts) = (node.join("log/events"), node.join("log/alerts.jsonl"));
+        let log = node.join("log/events");
         match self {
             Self::EmptyFolder => wipe(node)?,
             Self::EmptyLog => fs::remove_dir_all(log)?,
             Self::TornLog => append(&newest(&log)?, br#"{"index":"#)?,
-            Self::OldAlert => raise_old_alert(&alerts)?,
-            Self::LongAlerts => {
-                let mut damaged = vec![b'x'; LONG_ALERTS_BYTES];
-                damaged.push(b'\n');
-                raise_old_alert(&alerts)?;
-                append(&alerts, &damaged)?;
-            }
             _ => {}
         }
         Ok(())
@@ -125,17 +108,6 @@ impl Occasion {
 pub(super) fn wipe(node: &Path) -> Result<()> {
     let data = node.join("data");
     fs::remove_dir_all(&data).with_context(|| data.display().to_string())
-}
-
-/// Raises an alert of which the state knows nothing, so that it is over at once.
-fn raise_old_alert(alerts: &Path) -> Result<()> {
-    let mut file = AlertFile::open(alerts)?;
-    let mut now = file.open_alerts().clone();
-    now.insert(Alert {
-        machine: "m1".to_owned(),
-        kind: AlertKind::NotReady("of old".to_owned()),
-    });
-    Ok(file.update(&now, 1)?)
 }
 
 fn append(file: &Path, bytes: &[u8]) -> Result<()> {

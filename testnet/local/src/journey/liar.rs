@@ -14,8 +14,8 @@ use dctrl_client::follow::testing::FakeFederation;
 use dctrl_proto::{
     action::Payload,
     v1::{
-        ActionBody, BusBody, Genesis, Sats, Slot, SlotChanged, Vend, VendChanged, VendQuote,
-        VendState, bus_body::Event,
+        ActionBody, Beacon, BusBody, Genesis, Sats, Slot, SlotChanged, Vend, VendChanged,
+        VendQuote, VendState, bus_body::Event,
     },
 };
 use prost::Message;
@@ -59,12 +59,24 @@ pub(super) async fn lie(
     let screen = format!("127.0.0.1:{}", ports.base());
     let folder = tempfile::tempdir()?;
     let _agent = agent(programs, folder.path(), &nodes.fake.genesis, &screen)?;
-    let (url, slot) = (format!("http://{screen}/"), format!("#slot-{SLOT_SATS}"));
+    let url = format!("http://{screen}/");
     until(QUOTE_LIMIT, "the other machine's screen", async || {
         Ok(browser.open(&url).await.is_ok().then_some(()))
     })
     .await?;
 
+    tokio::select! {
+        shopped = shop(&nodes, browser) => shopped?,
+        () = nodes.answer_heartbeats() => {}
+    }
+    drop(nodes);
+    browser.read("#offline").await?;
+    browser.check_page("kiosk-offline").await?;
+    Ok(2)
+}
+
+async fn shop(nodes: &Nodes<'_>, browser: &Browser<'_>) -> Result<()> {
+    let (slot, honest) = (format!("#slot-{SLOT_SATS}"), nodes.honest);
     // Checking a page can take longer than the machine waits for a price, so the nodes never
     // answer this request.
     browser.touch(&slot).await?;
@@ -95,11 +107,7 @@ pub(super) async fn lie(
     nodes.all_say(&honest.address, &quote);
     let shown = browser.read("#address").await?;
     ensure!(shown == honest.address, "{shown} is shown");
-
-    drop(nodes);
-    browser.read("#offline").await?;
-    browser.check_page("kiosk-offline").await?;
-    Ok(2)
+    Ok(())
 }
 
 /// Chooses a product after a refusal, which may have left the screen by itself meanwhile.
@@ -137,6 +145,18 @@ impl<'a> Nodes<'a> {
             heard,
             honest,
         })
+    }
+
+    /// Makes blocks for ever, or the machine would take it that there is no quorum.
+    async fn answer_heartbeats(&self) {
+        loop {
+            let beacon = (
+                format!("machine.{MACHINE}.beacon"),
+                Event::Beacon(Beacon::default()),
+            );
+            self.fake.commit(now_ms(), vec![beacon]);
+            tokio::time::sleep(Duration::from_secs(1)).await;
+        }
     }
 
     /// What the machine asks for; reported once.

@@ -105,7 +105,6 @@ async fn who_dies_at_a_named_point_of_node_effects_or_followers_loses_nothing() 
         "node.acknowledge.after",
         "store.commit.synced",
         "effects.log.half_written",
-        "effects.alerts.written",
         "follow.rosters.half_written",
     ];
     let result = sound(&["crash-points", "--json", "--points", &points.join(",")]).await?;

@@ -206,6 +206,7 @@ fn unknown(operator: &Identity, cluster: &[u8; 32], expires_at_ms: u64) -> Signe
         key: operator.public_key().to_vec(),
         signature: signature.to_vec(),
         body,
+        received_at_ms: 0,
     }
 }
 

@@ -191,7 +191,7 @@ async fn without_a_quorum_the_nodes_are_named_and_no_purchase_is_left_waiting() 
     }
     let doctor = stage.cli().run(&["doctor"]).await?.ok()?;
     ensure!(
-        doctor.starts_with("2 of 4 nodes are off") && !doctor.contains("silent"),
+        doctor.starts_with("2 of 4 nodes are off") && !doctor.contains("is silent"),
         "{doctor}"
     );
     let refusal = stage
@@ -200,7 +200,7 @@ async fn without_a_quorum_the_nodes_are_named_and_no_purchase_is_left_waiting() 
         .err()
         .context("a quote without a quorum")?;
     ensure!(
-        format!("{refusal:#}").contains("will not be dispensed"),
+        format!("{refusal:#}").contains("cannot take orders right now"),
         "{refusal:#}"
     );
     stage.start_node(2)?;

@@ -97,6 +97,7 @@ impl Server {
             key: key(MEMBERS[who].1),
             signature: vec![0; 64],
             body: body.encode_to_vec(),
+            received_at_ms: 0,
         }
     }
 

@@ -109,6 +109,7 @@ impl Ledger {
                 key: self.keys[who].clone(),
                 signature: vec![0; 64],
                 body,
+                received_at_ms: 0,
             }
             .encode_to_vec(),
         );

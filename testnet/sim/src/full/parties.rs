@@ -14,7 +14,7 @@ use dctrl_auth::{Identity, key_file::Secrets};
 use dctrl_consensus::Digest;
 use dctrl_consensus::crypto::{Ed25519Signer, Signer, sha256};
 use dctrl_ledger::{Claim, OneByOne, Signatures};
-use dctrl_proto::action::{Payload, body};
+use dctrl_proto::action::{Description, Payload, encoded_body};
 use dctrl_proto::v1::SignedAction;
 use prost::Message;
 use zeroize::Zeroizing;
@@ -59,15 +59,29 @@ impl Party {
         expires_at_ms: u64,
         payload: &P,
     ) -> SignedAction {
+        let bytes = payload.encode_to_vec();
+        self.sign_encoded(cluster, number, expires_at_ms, P::ACTION, bytes)
+    }
+
+    pub(super) fn sign_encoded(
+        &self,
+        cluster: &[u8; 32],
+        number: u128,
+        expires_at_ms: u64,
+        action: &Description,
+        payload: Vec<u8>,
+    ) -> SignedAction {
         let request_id = number.to_be_bytes();
         if let Some(identity) = &self.identity {
-            return identity.sign_action(cluster, request_id, expires_at_ms, payload);
+            return identity.sign_encoded(cluster, request_id, expires_at_ms, action, payload);
         }
-        let body = body(cluster, request_id, expires_at_ms, payload).encode_to_vec();
+        let body =
+            encoded_body(cluster, request_id, expires_at_ms, action, payload).encode_to_vec();
         SignedAction {
             key: self.key.to_vec(),
             signature: simulated(&self.key, &body).to_vec(),
             body,
+            received_at_ms: 0,
         }
     }
 }

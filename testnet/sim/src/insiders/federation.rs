@@ -123,6 +123,7 @@ impl Federation {
             signature: vec![0; 64],
             body: encoded_body(&self.cluster, request_id, expiry, act.action, payload)
                 .encode_to_vec(),
+            received_at_ms: 0,
         }
     }
 

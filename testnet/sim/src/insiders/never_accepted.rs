@@ -15,6 +15,10 @@ const REASONS: &[(&str, &str)] = &[
         "server_key.set",
         "It needs a real signature of a member's key, and this world's signatures are not real.",
     ),
+    (
+        "vend.call",
+        "It needs a payment that counts minutes after its quote, and this world pays at once.",
+    ),
 ];
 
 /// The reason for an action. Without one, too few seeds were played or `business.txt` lacks a line.

@@ -211,6 +211,7 @@ impl Side {
             key: key(by),
             signature: vec![0; 64],
             body: body.encode_to_vec(),
+            received_at_ms: 0,
         }
     }
 

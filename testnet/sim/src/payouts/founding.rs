@@ -139,6 +139,7 @@ impl Founding {
             key: key(party),
             signature: vec![0; 64],
             body: body.encode_to_vec(),
+            received_at_ms: 0,
         }
     }
 }

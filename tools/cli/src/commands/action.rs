@@ -70,7 +70,7 @@ struct Shown {
 /// If no node knows the action, the stage is not reached in time, or a node's answer fails
 /// verification.
 pub async fn run(context: &mut Context, args: ActionArgs) -> Result<(), Failure> {
-    let of_request = args.request_id.map(RequestId::expires_at_ms);
+    let of_request = args.request_id.map(|it| it.expires_at_ms(&args.kind));
     let expires_at_ms = args.expires_at.or(of_request).unwrap_or(0);
     let request = GetActionRequest {
         action_id: args.id.to_vec(),

@@ -161,8 +161,7 @@ async fn find(context: &Context, id: &str) -> Result<Option<Machine>, Failure> {
 
 /// Whether the machine's agent can serve a slot; nothing if it has not said.
 pub(super) fn serves(machine: &Machine, slot: &str) -> Option<bool> {
-    let served = machine.served.as_ref()?;
-    Some(served.slots.iter().any(|one| one == slot))
+    machine.served.is_some().then(|| machine.serves(slot))
 }
 
 /// One machine, or all.
@@ -263,7 +262,10 @@ fn human(list: &MachineList) -> String {
                 slot.sold.to_string(),
                 slot.shrinkage.to_string(),
                 slot.capacity.to_string(),
-                serves(machine, &slot.slot).map_or_else(|| "-".to_owned(), yes),
+                match slot.is_jammed() {
+                    true => "no: jammed".to_owned(),
+                    false => serves(machine, &slot.slot).map_or_else(|| "-".to_owned(), yes),
+                },
             ]);
         }
     }

@@ -4,8 +4,10 @@ use std::ops::ControlFlow;
 
 use clap::{Subcommand, ValueEnum};
 use dctrl_proto::v1::{
-    GetVendRequest, MachineId, MemberId, Sats, Vend, VendQuote, VendReply, VendResolve, VendState,
+    GetVendRequest, MachineId, MemberId, Sats, Vend, VendCall, VendQuote, VendReply, VendResolve,
+    VendState,
 };
+use dctrl_proto::{claim::call_bytes, genesis::cluster_id};
 use dctrl_ui::table::Table;
 use dctrl_ui::{
     components::qr,
@@ -71,6 +73,17 @@ pub enum VendCommand {
         #[command(flatten)]
         submit: SubmitArgs,
     },
+    /// Have a product come out that was paid for a while ago, when you are at the machine
+    Call {
+        /// The sale's id
+        id: String,
+        /// The claim code, unless you are the buyer or have asked for the quote
+        #[arg(long, value_name = "HEX")]
+        claim_code: Option<ClaimCode>,
+        /// How to submit.
+        #[command(flatten)]
+        submit: SubmitArgs,
+    },
     /// Show a sale and its history
     Show {
         /// The sale's id
@@ -102,6 +115,18 @@ pub enum Decision {
     Dispensed,
     /// The goods did not come out, so the payer is credited
     Credited,
+}
+
+async fn call(
+    context: &mut Context,
+    args: &SubmitArgs,
+    vend_id: String,
+    code: Option<ClaimCode>,
+) -> Result<(), Failure> {
+    let bytes = call_bytes(&cluster_id(context.genesis()?), &vend_id);
+    let key = code.map(|code| code.key()).transpose()?;
+    let signature = key.map_or(Vec::new(), |key| key.sign(&bytes));
+    submit_and_show(context, args, &VendCall { vend_id, signature }).await
 }
 
 /// Runs `dctrl sale …`.
@@ -150,6 +175,11 @@ pub async fn run(context: &mut Context, command: VendCommand) -> Result<(), Fail
             };
             submit_and_show(context, &submit, &payload).await
         }
+        VendCommand::Call {
+            id,
+            claim_code,
+            submit,
+        } => call(context, &submit, id, claim_code).await,
         VendCommand::Show { id, watch: false } => {
             let answer = get(context, id).await?;
             context.out.answer(&answer, describe)
@@ -161,13 +191,12 @@ pub async fn run(context: &mut Context, command: VendCommand) -> Result<(), Fail
             reason,
             submit,
         } => {
-            let outcome = match outcome {
-                Decision::Dispensed => VendState::Dispensed,
-                Decision::Credited => VendState::Credited,
-            };
             let payload = VendResolve {
                 vend_id: id,
-                outcome: outcome.into(),
+                outcome: match outcome {
+                    Decision::Dispensed => VendState::Dispensed.into(),
+                    Decision::Credited => VendState::Credited.into(),
+                },
                 reason,
             };
             submit_and_show(context, &submit, &payload).await
@@ -302,6 +331,10 @@ fn describe(reply: &VendReply) -> String {
         sats(vend.received_sats),
         vend_state(vend.state()),
     );
+    if vend.awaits_call {
+        let (until, id) = (time(vend.waits_until_ms), &vend.id);
+        text += &format!("waits    until {until} for: dctrl sale call {id}\n");
+    }
     if vend.credited_sats > Sats::ZERO {
         text += &format!("credited {}\n", sats(vend.credited_sats));
     }

@@ -178,16 +178,24 @@ async fn end(context: &Context, sent: &Signed) -> Result<(), Failure> {
     let question = GetActionRequest {
         action_id: id.to_vec(),
         wait_for: Stage::Final.into(),
-        timeout_ms: args.timeout * 1000,
+        timeout_ms: super::TIMEOUT_MS,
         prove: true,
         ..GetActionRequest::default()
     };
-    let timeout = Duration::from_secs(args.timeout.into()) + TRANSIT;
+    let timeout = Duration::from_millis(super::TIMEOUT_MS.into()) + TRANSIT;
     let asked = context.nodes.ask(timeout, async |mut client| {
         client.get_action(question.clone()).await
     });
     match asked.await {
-        Ok(answered) => checked(context, sent.request, id, answered).await,
+        Ok(answered) => {
+            checked(
+                context,
+                sent.request,
+                (id, super::body_of(&sent.signed).expires_at_ms),
+                answered,
+            )
+            .await
+        }
         // The node that took it may have gone.
         Err(_) => {
             hand_in(

@@ -112,7 +112,7 @@ Maintainer: The DCTRL maintainers <dctrl@localhost>
 Installed-Size: {kib}
 Depends: {depends}, adduser
 Recommends: chrony | time-daemon{fonts}
-Suggests: mosquitto, pcscd{more_fonts}
+Suggests: mosquitto, openssl, pcscd{more_fonts}
 Conflicts: {other}
 Replaces: {other}
 Section: net

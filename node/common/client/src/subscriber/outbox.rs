@@ -95,13 +95,21 @@ impl<K: Ord + Clone> Outbox<K> {
     /// Signs `payload` as the newest view of `subject`. False when there are
     /// too many subjects; the caller keeps it and comes back.
     pub fn put<P: Payload>(&mut self, common: &Common, subject: K, payload: &P) -> bool {
-        self.put_signed(subject, (common.clock)(), |expires_at_ms| {
-            common.identity.sign_action(
-                &common.federation.cluster,
-                dctrl_auth::fresh_request_id(),
-                expires_at_ms,
-                payload,
-            )
+        self.put_dated(common, subject, payload, 0)
+    }
+
+    /// Like [`Self::put`], for something that a person has been waiting for since `received_at_ms`.
+    pub fn put_dated<P: Payload>(
+        &mut self,
+        common: &Common,
+        subject: K,
+        payload: &P,
+        received_at_ms: u64,
+    ) -> bool {
+        let (cluster, request_id) = (&common.federation.cluster, dctrl_auth::fresh_request_id());
+        self.put_signed(subject, (common.clock)(), |expires_at_ms| SignedAction {
+            received_at_ms,
+            ..(common.identity).sign_action(cluster, request_id, expires_at_ms, payload)
         })
     }
 

@@ -85,6 +85,7 @@ to-do-proposed-by = Vorgeschlagen von { $name }.
 to-do-it-waits-for = Sie wartet auf { $what }.
 error-no-money-has-moved = Es ist kein Geld geflossen.
 error-it-may-still-happen = Es kann sein, dass es noch ausgeführt wird. Wenn du genau diese Seite neu lädst, geschieht es nur einmal.
+error-not-confirmed-in-time = Die Server haben es nicht rechtzeitig bestätigt. Jetzt bewegt sich nichts mehr, und du zahlst nur, was herausgekommen ist.
 error-what-you-have-paid = Was du gezahlt hast, ist nicht verloren: Bewahre die Adresse dieser Seite auf.
 error-there-is-nothing-here = Hier gibt es nichts
 error-link-may-be-old = Der Link ist vielleicht veraltet oder enthält einen Tippfehler.

@@ -17,3 +17,4 @@ recorded-reading-program-alarm = Das Skript { $id } schlägt Alarm.
 recorded-reading-open-to-everyone = für alle offen
 recorded-reading-locked = nicht für alle offen
 recorded-reading-stays-locked = sie bleibt abgeschlossen: Wenn ihr Schloss Dauerstrom verträgt, setze door.can_stay_unlocked = true in den Einstellungen des Agenten
+recorded-reading-unlocked-too-late = sie bleibt abgeschlossen: Sie hat zu spät erfahren, dass sie für alle offen sein sollte

@@ -87,6 +87,10 @@ refusal-machine-quarantined = Dieser Automat ist außer Betrieb, bis ein Betreib
 refusal-machine-uncertain = Der Automat hat noch nicht gemeldet, wie sein letzter Verkauf ausging. Versuch es gleich noch einmal oder sag dem Team Bescheid.
 refusal-machine = Diesen Automaten gibt es nicht, oder du bist nicht für ihn zuständig.
 refusal-machine-doubt = Nenne 1 bis 100 Automaten.
+refusal-machine-alert = Dazu gibt es nichts Neues zu melden.
+refusal-machine-unanswered = Der Automat hat auf seinen letzten Auftrag nicht geantwortet.
+refusal-slot-jammed = Dieses Fach ist außer Betrieb, bis jemand danach gesehen hat.
+refusal-action-late = Die Server sind nicht rechtzeitig dazu gekommen. Es bewegt sich nichts, und es wird nichts berechnet.
 refusal-machine-enabled = Dieses Gerät ist ausgeschaltet. Wende dich an das Team.
 refusal-machine-incarnation = Der Automat wurde inzwischen oder zu oft zurückgesetzt. Ein Betreiber muss ihn prüfen.
 refusal-machine-key = Dieser Schlüssel gehört schon jemand anderem.
@@ -111,6 +115,21 @@ recorded-machine-not-reported = Automat { $id } hat sich noch nicht gemeldet.
 recorded-machine-silent = Automat { $id } hat sich seit { $ms } ms nicht gemeldet.
 recorded-machine-not-ready = Automat { $id } ist nicht bereit: { $why }.
 recorded-machine-owes-receipt = Automat { $id } hat seinen letzten Auftrag noch nicht bestätigt.
+recorded-machine-unanswered = Der Automat { $id } hat auf seinen letzten Auftrag nicht geantwortet.
+recorded-slot-jammed = Fach { $slot_id } von { $id } ist außer Betrieb, bis das Team nachgesehen hat.
+recorded-action-late = Die Server sind nicht innerhalb von { $seconds } Sekunden dazu gekommen. Es bewegt sich nichts, und nichts wird berechnet.
+recorded-call-not-waiting = Dieser Kauf wartet nicht darauf, abgeholt zu werden.
+recorded-call-not-yours = Nur wer gekauft hat, kann diesen Kauf abholen.
+recorded-agent-stopped = der Agent wurde beendet
+recorded-alert-jammed = Fach { $slot_id } klemmt und verkauft nichts, bis es gezählt oder aufgefüllt wird
+recorded-alert-no-sales = { $id } hat ungewöhnlich lange nichts verkauft
+to-do-slot-jammed = Zweimal hintereinander kam nichts heraus. Sieh dir das Fach an und zähle oder fülle es, damit es wieder verkauft.
+to-do-count = Zählen
+to-do-alarms-unheard = Alarme erreichen niemanden
+to-do-alarms-unheard-detail = { $count ->
+    [0] Wenn { $name } klemmt, Alarm gibt oder verstummt, erfährt es niemand. Richte auf diesem Server E-Mail ein oder schicke Alarme in einen Chat.
+    *[other] Wenn { $name } oder ein anderes Gerät klemmt, Alarm gibt oder verstummt, erfährt es niemand. Richte auf diesem Server E-Mail ein oder schicke Alarme in einen Chat.
+    }
 
 ## Recorded: why an agent is not ready, or has not dispensed
 
@@ -157,8 +176,6 @@ recorded-alert-silent = { $id } meldet sich nicht
 recorded-alert-not-ready = { $id } ist nicht bereit
 recorded-alert-not-ready-why = { $id } ist nicht bereit: { $why }
 recorded-alert-quarantined = { $id } ist in Quarantäne: Der Automat hat zwei verschiedene Bestätigungen signiert
-recorded-alert-reports = { $id } meldet { $sensor_id }
-recorded-alert-uncertain = Verkauf { $id } an { $machine_id } ist unklar
 recorded-alert-uncertain-why = Verkauf { $id } an { $machine_id } ist unklar: { $why }
 pairing-only-fob-key = { $name } ist schon gekoppelt und hat einen neuen Leser. Durch das Koppeln bekommt er den Schlüssel, mit dem er eure Transponder erkennt.
 pairing-restart-for-reader = Der Leser hat seinen Transponderschlüssel. Starte den Agenten neu, um ihn zu benutzen.

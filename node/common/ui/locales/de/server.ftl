@@ -106,7 +106,7 @@ wizard-i-have-key-continue = Ich habe den Schlüssel: weiter
 wizard-if-cannot-be-reached = Falls { $url } noch nicht erreichbar ist, mach unter der jetzigen Adresse weiter.
 wizard-your-server-is-ready = Dein Server ist bereit
 mailer-on-command-line = Auf der Kommandozeile:
-mailer-server-has-sent-this = Diese Nachricht kommt vom Server { $node }. Du bekommst zu jeder Störung eine E-Mail.
+mailer-server-has-sent-this = Diese Nachricht kommt vom Server { $node }. Du bekommst zu jeder Störung eine E-Mail, und eine weitere, wenn sie vorbei ist.
 
 ## Error messages
 
@@ -145,7 +145,7 @@ recorded-alert-biller-json = Die Antwort ist kein JSON mit dem `status` paid, re
 
 ## Recorded: incidents
 
-recorded-halted = Die Server können gerade keine Käufe annehmen. Diese Ware wird nicht ausgegeben.
+recorded-halted = Die Server können gerade keine Aufträge annehmen. Nur Chips funktionieren, wo sie offline erlaubt sind.
 recorded-halted-by-clock = Der letzte Block des Servers liegt in der Zukunft, weil seine Uhr falsch geht oder falsch ging.
 recorded-incident-future-block = Der letzte Block liegt { $minutes } Minuten in der Zukunft, deshalb kann bis { $time } nichts entschieden werden.
 recorded-incident-wait-or-rewind = Wenn die Uhr dieses Servers nachgeht, stell sie, und nichts geht verloren; nur wenn sie jetzt stimmt, setze zurück, wobei du vorher erfährst, was verworfen würde.
@@ -169,7 +169,8 @@ recorded-incident-recovered-advice = Was dazwischen eingegeben oder verkauft wur
 recorded-incident-missing-blocks = Mindestens { $count } spätere Blöcke ließen sich nicht wiederherstellen.
 recorded-incident-bitcoin = Das Bitcoin-Backend dieses Servers funktioniert nicht.
 recorded-incident-unclaimed = { $sats } Sats wurden an Adressen aus der Zeit vor einer Wiederherstellung gezahlt und liegen auf dem Konto { $id }, bis du weißt, wem sie gehören.
-recorded-incident-silent-machine = Der Automat oder die Tür { $id } antwortet nicht mehr: Prüfe Strom und Netzwerk.
+recorded-incident-over = Das ist vorbei: { $why }
+recorded-incident-payout-unheard = Die Auszahlung { $id } wartet auf Mitunterzeichner, von denen niemand eine E-Mail-Adresse hat.
 recorded-incident-backup-before-upgrade = Der Wechsel zur neuen Protokollversion wartet auf eine Sicherung, die alle zehn Minuten versucht wird. Der letzte Versuch ist fehlgeschlagen: { $why }
 recorded-incident-backup = Die Sicherung ist überfällig, weil der letzte Versuch fehlgeschlagen ist: { $why }
 recorded-incident-certificate = Für { $domain } gibt es kein aktuelles Zertifikat: { $why }

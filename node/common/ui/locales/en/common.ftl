@@ -83,6 +83,7 @@ to-do-proposed-by = Proposed by { $name }.
 to-do-it-waits-for = It waits for { $what }.
 error-no-money-has-moved = No money has moved.
 error-it-may-still-happen = It may still happen. If you reload this very page, it happens only once.
+error-not-confirmed-in-time = The servers did not confirm it in time. Nothing will move now, and you pay only for what has come out.
 error-what-you-have-paid = What you have paid is not lost: keep the address of this page.
 error-there-is-nothing-here = There is nothing here
 error-link-may-be-old = The link may be old or mistyped.

@@ -18,3 +18,4 @@ recorded-reading-program-alarm = The program { $id } raises an alarm.
 recorded-reading-open-to-everyone = open to everyone
 recorded-reading-locked = not open to everyone
 recorded-reading-stays-locked = it stays locked: if its lock is made for continuous power, set door.can_stay_unlocked = true in the agent's settings
+recorded-reading-unlocked-too-late = it stays locked: it heard too late that it was to be open to everyone

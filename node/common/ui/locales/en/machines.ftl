@@ -96,6 +96,21 @@ recorded-machine-not-reported = Machine { $id } has not reported yet.
 recorded-machine-silent = Machine { $id } has been silent for { $ms } ms.
 recorded-machine-not-ready = Machine { $id } is not ready: { $why }.
 recorded-machine-owes-receipt = Machine { $id } owes the receipt of its last order.
+recorded-machine-unanswered = Machine { $id } has not answered its last order.
+recorded-slot-jammed = Slot { $slot_id } of { $id } is out of order until staff have looked at it.
+recorded-action-late = The servers did not get to it within { $seconds } seconds, so nothing will move and nothing is charged.
+recorded-call-not-waiting = This purchase is not waiting to be called.
+recorded-call-not-yours = Only the buyer can call this purchase.
+recorded-agent-stopped = its agent was stopped
+recorded-alert-jammed = slot { $slot_id } is jammed, and off sale until it is counted or refilled
+recorded-alert-no-sales = { $id } has sold nothing for unusually long
+to-do-slot-jammed = It has failed twice in a row. Look at the slot, then count or refill it to put it back on sale.
+to-do-count = Count
+to-do-alarms-unheard = Alarms reach nobody
+to-do-alarms-unheard-detail = { $count ->
+    [0] If { $name } jams, raises an alarm or falls silent, nobody is told. Set up email on this server, or post alarms to a chat.
+    *[other] If { $name } or another device jams, raises an alarm or falls silent, nobody is told. Set up email on this server, or post alarms to a chat.
+    }
 
 ## Recorded: why an agent is not ready, or has not dispensed
 
@@ -143,9 +158,6 @@ recorded-alert-silent = { $id } is silent
 recorded-alert-not-ready = { $id } is not ready
 recorded-alert-not-ready-why = { $id } is not ready: { $why }
 recorded-alert-quarantined = { $id } is quarantined: it signed two different receipts
-recorded-alert-reports = { $id } reports { $sensor_id }
-recorded-alert-uncertain = vend { $id } on { $machine_id } is uncertain
-    .shown = sale { $id } at { $machine_id } is uncertain
 recorded-alert-uncertain-why = vend { $id } on { $machine_id } is uncertain: { $why }
     .shown = sale { $id } at { $machine_id } is uncertain: { $why }
 pairing-only-fob-key = { $name } is paired already, and has a new reader. Pairing gives it the key with which it recognises your fobs.

@@ -106,7 +106,7 @@ wizard-i-have-key-continue = I have the key: continue
 wizard-if-cannot-be-reached = If { $url } cannot be reached yet, continue at the present address.
 wizard-your-server-is-ready = Your server is ready
 mailer-on-command-line = On the command line:
-mailer-server-has-sent-this = The server { $node } has sent this. You get one email for each incident.
+mailer-server-has-sent-this = The server { $node } has sent this. You get one email for each incident, and one when it is over.
 
 ## Recorded: alerts about the node
 
@@ -139,7 +139,7 @@ recorded-alert-biller-json = what it says is no JSON with a `status` of paid, re
 
 ## Recorded: incidents
 
-recorded-halted = The servers cannot take purchases right now, and this one will not be dispensed.
+recorded-halted = The servers cannot take orders right now. Only fobs work, where they are allowed offline.
 recorded-halted-by-clock = The server's last block is dated in the future, because its clock is or was wrong.
 recorded-incident-future-block = The last block is { $minutes } minutes in the future, so nothing can be decided until { $time }.
 recorded-incident-wait-or-rewind = If this server's clock is behind, correct it, and nothing is lost; only if it is right now, rewind, which first says what it would drop.
@@ -163,7 +163,8 @@ recorded-incident-recovered-advice = Whatever was entered or sold in between is 
 recorded-incident-missing-blocks = At least { $count } later blocks could not be recovered.
 recorded-incident-bitcoin = This server's bitcoin backend does not work.
 recorded-incident-unclaimed = { $sats } sats were paid to addresses from before a recovery, and wait in the account { $id } until you find out whose they are.
-recorded-incident-silent-machine = The machine or door { $id } has stopped answering: check its power and network.
+recorded-incident-over = This is over: { $why }
+recorded-incident-payout-unheard = The payout { $id } waits for copayers, and none of them has an email address.
 recorded-incident-backup-before-upgrade = The switch to the new protocol version waits for a backup, which is tried every ten minutes. The last attempt has failed: { $why }
 recorded-incident-backup = The backup is overdue, because the last attempt has failed: { $why }
 recorded-incident-certificate = There is no fresh certificate for { $domain }: { $why }

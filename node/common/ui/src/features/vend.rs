@@ -1,6 +1,7 @@
 //! Explains the state of a vend to the person who pays for it.
 
-use dctrl_proto::v1::{Sats, Vend, VendState};
+use dctrl_proto::sellable::SlotTrouble;
+use dctrl_proto::v1::{Machine, Sats, Slot, Vend, VendState};
 
 use crate::{
     components::stage::{Stage, Step},
@@ -133,6 +134,14 @@ fn by_card(vend: &Vend) -> Option<Stage> {
 /// Explains the current state of a vend.
 #[must_use]
 pub fn stage(vend: &Vend) -> Stage {
+    if vend.has_given_way && vend.state() == VendState::Expired && !vend.has_late_card_payment {
+        let stage = Stage {
+            step: Step::Over,
+            word: t!("vend-it-is-over"),
+            sentence: [recorded(&vend.reason), t!("vend-do-not-pay")].join(" "),
+        };
+        return cash::stage(vend, stage);
+    }
     cash::stage(
         vend,
         by_card(vend)
@@ -161,6 +170,9 @@ fn by_state(vend: &Vend) -> Stage {
             ),
         ),
         VendState::PaymentSeen => (Step::Seen, t!("vend-payment-seen"), payment_seen(vend)),
+        VendState::Authorised if vend.awaits_call => {
+            (Step::Seen, t!("dues-paid"), t!("vend-waits-for-call"))
+        }
         VendState::Authorised => (
             Step::Coming,
             t!("dues-paid"),
@@ -181,6 +193,9 @@ fn by_state(vend: &Vend) -> Stage {
             t!("vend-did-it-come-out"),
             t!("vend-machine-cannot-say-operator"),
         ),
+        VendState::Credited if vend.has_given_way => {
+            held(t!("vend-it-is-over"), recorded(&vend.reason))
+        }
         VendState::Credited if missing > Sats::ZERO => {
             held(t!("vend-paid-too-little"), t!("vend-rest-did-not-come"))
         }
@@ -207,6 +222,16 @@ fn payment_seen(vend: &Vend) -> String {
     match step {
         Some(step) => recorded(&step.detail),
         None => t!("vend-your-payment-is-on"),
+    }
+}
+
+/// Says in a word or two why a slot does not sell. It is empty if it does.
+#[must_use]
+pub fn missing(slot: &Slot, machine: Option<&Machine>) -> String {
+    match slot.trouble(machine) {
+        Some(SlotTrouble::SoldOut) => t!("machine-sold-out"),
+        Some(SlotTrouble::NoMotor | SlotTrouble::Jammed) => t!("shop-out-of-order"),
+        None => String::new(),
     }
 }
 

@@ -300,11 +300,14 @@ mod tests {
     #[test]
     fn a_page_shows_its_own_word_for_one_of_the_ledger() {
         let on_a_page = |language: Language| {
-            let shown = || language.apply(|| recorded("vend v1 on m1 is uncertain"));
+            let shown = || language.apply(|| recorded("vend v1 on m1 is uncertain: x"));
             Surroundings::apply(Some(Surroundings::default()), shown)
         };
-        assert_eq!(on_a_page(Language::ENGLISH), "sale v1 at m1 is uncertain");
-        assert_eq!(on_a_page(german()), "Verkauf v1 an m1 ist unklar");
+        assert_eq!(
+            on_a_page(Language::ENGLISH),
+            "sale v1 at m1 is uncertain: x"
+        );
+        assert_eq!(on_a_page(german()), "Verkauf v1 an m1 ist unklar: x");
     }
 
     #[test]

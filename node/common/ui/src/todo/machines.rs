@@ -65,6 +65,13 @@ pub(super) async fn list<S: Source>(
     Ok(all)
 }
 
+/// Says so if nobody would hear of these machines' incidents.
+pub(super) fn unheard(ids: &[String]) -> Option<Todo> {
+    let (name, count) = (names::from_id(ids.first()?), ids.len() - 1);
+    let detail = t!("to-do-alarms-unheard-detail", name = name, count = count);
+    Some(Todo::new(t!("to-do-alarms-unheard"), detail).at("/desk/server", t!("to-do-review")))
+}
+
 /// The tools that are locked, or due for a service.
 pub(super) fn tools(person: &Person<'_>, records: &[Event]) -> Vec<Todo> {
     let sites = person.sites(Permission::Machines);
@@ -111,7 +118,7 @@ pub fn uncertain(vend: &Vend) -> Todo {
 #[must_use]
 pub fn unserved(machine: &Machine, slot: &str) -> Option<String> {
     let served = &machine.served.as_ref()?.slots;
-    (!served.iter().any(|name| name == slot)).then(|| match served.join(", ") {
+    (!machine.serves(slot)).then(|| match served.join(", ") {
         slots if slots.is_empty() => t!("to-do-machines-agent-has-no"),
         slots => t!(
             "to-do-machines-agent-has-motors",
@@ -144,9 +151,17 @@ fn condition(view: &MachineView, machine: &Machine) -> Vec<Todo> {
         Some(Todo::new(title, unserved(machine, &one.slot)?))
     }));
     let path = format!("/desk/machines/{}", machine.id);
-    all.into_iter()
-        .map(|todo| todo.at(&path, t!("to-do-review")))
-        .collect()
+    let jammed = view.slots.iter().filter(|it| it.is_jammed()).map(|it| {
+        let (id, slot, count) = (&machine.id, &it.slot, it.stock + it.held);
+        let title = t!("to-do-slot-of-cannot-sell", name = name, slot = slot);
+        Todo::new(title, t!("to-do-slot-jammed"))
+            .at(format!("/desk/stock/{id}?slot={slot}"), t!("to-do-count"))
+            .by(format!("dctrl stock visit {id} {slot} --counted {count}"))
+    });
+    let all = all
+        .into_iter()
+        .map(|todo| todo.at(&path, t!("to-do-review")));
+    all.chain(jammed).collect()
 }
 
 fn stock(stop: &PickStop) -> Vec<Todo> {

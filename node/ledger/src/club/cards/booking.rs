@@ -1,7 +1,9 @@
 //! `card.book`: one transaction of the account becomes a line of the books, and is assigned if it can be.
 
+use dctrl_proto::action::Payload;
 use dctrl_proto::books::STRIPE;
 use dctrl_proto::card::LINE_PREFIX;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     BankBooking, BankPart, BookLine, BookPart, BookPurpose, CardAccount, CardBook, CardPurpose,
     CardSale, Club, MemberId, Refusal, SiteId, Vend,
@@ -23,8 +25,6 @@ use crate::identity::{club_records, machine_records, nodes, sites};
 use crate::money::{card_accounts, vend_records};
 use crate::vending::vends::card;
 
-/// A guest whose payment is booked later than this may have left the machine, and is refunded.
-const PRESENT_MS: u64 = 5 * 60 * 1000;
 /// One of the categories that every club starts with.
 const FEES_CATEGORY: &str = "bank-fees";
 
@@ -193,7 +193,7 @@ fn sell(scope: &mut Scope<'_>, club: &Club, it: &CardBook, amount: u64, caller: 
             .is_ok_and(|machine| sites::is_within(scope, &machine.site, &club.site_id))
     };
     let is_new = card::find(scope, &club.site_id, &it.payment_id).is_none();
-    let Some(vend) = vend.filter(|vend| is_new && is_at_club(vend)) else {
+    let Some(mut vend) = vend.filter(|vend| is_new && is_at_club(vend)) else {
         return false;
     };
     let sale = CardSale {
@@ -208,8 +208,15 @@ fn sell(scope: &mut Scope<'_>, club: &Club, it: &CardBook, amount: u64, caller: 
     let machine = machine_records::find(scope, &vend.machine_id).ok();
     let seller = machine.and_then(|it| card::seller(&scope.view(), &node, &it));
     let is_own = vend.quoted_by == caller.principal.encode();
-    let is_present = is_own && scope.time_ms() < it.time_ms.saturating_add(PRESENT_MS);
+    // A guest whose payment is booked later may have left the machine, and is refunded.
+    let wait_ms = match scope.has(Change::NothingMovesLate) {
+        true => CardBook::ACTION.wait_ms,
+        false => 5 * 60 * 1000,
+    };
+    let until_ms = it.time_ms.min(scope.time_ms()) + wait_ms;
+    let is_present = is_own && scope.time_ms() < until_ms;
     if vend.can_take_card() && is_present && seller.is_some_and(|it| it.site_id == club.site_id) {
+        vend.waits_until_ms = until_ms;
         card::pay(scope, vend, &sale, &club.currency);
     } else {
         card::turn_down(scope, vend, &sale);

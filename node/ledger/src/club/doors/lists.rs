@@ -110,6 +110,7 @@ pub(super) fn sign(scope: &mut Scope<'_>, mut door: Door) {
         timed_fobs: timed.concat(),
         hours: door.hours.iter().cloned().map(without_group).collect(),
         unlocked_until_ms: door.unlocked_until_ms,
+        unlock_by_ms: door.unlock_by_ms,
         zone_rule: String::new(),
     };
     if !door.hours.is_empty() {

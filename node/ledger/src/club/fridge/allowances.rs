@@ -126,7 +126,7 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
     let products = changed(scope, catalogue::keys::PRODUCTS, Product::clone).into_iter();
     let slots = products.flat_map(|it| catalogue::SLOTS_BY_PRODUCT.rows::<Slot>(scope, &it.id));
     let slots = slots.chain(changed(scope, catalogue::keys::SLOTS, |it: &Slot| {
-        (it.product_id.clone(), it.price.clone(), it.stock > 0)
+        (it.product_id.clone(), it.price.clone(), it.trouble(None))
     }));
     let machines = slots.filter_map(|slot| machine_records::find(scope, &slot.machine_id).ok());
     let moved = changed(scope, machine_records::MACHINES, |it: &Machine| {

@@ -1,5 +1,6 @@
 //! Reads of webhooks, for their sites and for the nodes that send.
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{ListWebhooksRequest, Refusal, SiteId, Webhook, WebhookList};
 use dctrl_proto::webhook::TURN_MS;
@@ -9,7 +10,7 @@ use crate::StateRead;
 use crate::core::audience::{self, Reader};
 use crate::core::refuse::{denied, ensure};
 use crate::core::tables;
-use crate::identity::sites::rights;
+use crate::identity::sites::{self, rights};
 use crate::jobs::executors::{self, First};
 
 /// A site's webhooks. Ordinary staff may not see them, as a URL may be the receiver's only secret.
@@ -64,4 +65,14 @@ pub fn webhooks_of(state: &dyn StateRead, node: &str) -> Vec<(Webhook, u64)> {
 #[must_use]
 pub fn webhook(state: &dyn StateRead, site_id: &SiteId, id: &str) -> Option<Webhook> {
     super::find(state, site_id, id).ok()
+}
+
+/// Whether the incidents of a machine at this site are posted to a chat.
+#[must_use]
+pub fn posts_incidents(state: &dyn StateRead, site_id: &SiteId) -> bool {
+    let posts = |hook: Webhook| {
+        hook.chat.is_some() && !hook.paused && hook.topics.iter().any(|it| it == "condition.")
+    };
+    let mut hooks = sites::lineage(state, site_id).flat_map(|site| super::at(state, &site.id));
+    Change::MachineIncidents.is_in(tables::meta(state).rules) && hooks.any(posts)
 }

@@ -2,15 +2,18 @@
 
 use std::collections::BTreeSet;
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    Addon, Machine, MailKind, MemberId, Payout, PayoutState, Release, SiteId, Vend, Webhook,
+    Addon, Machine, MachineIncident, MailKind, MemberId, Payout, PayoutState, Release, SiteId,
+    Vend, Webhook,
 };
 
+use crate::StateRead;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::sites::{self, rights};
-use crate::identity::{machine_records, members};
+use crate::identity::{machine_records, members, persons};
 use crate::jobs::email;
 
 /// The copayers whom a payout awaits, whenever it awaits something else of them.
@@ -35,25 +38,48 @@ pub(crate) fn payout_changed(scope: &mut Scope<'_>, before: Option<&Payout>, pay
     }
 }
 
-/// Those who can decide an uncertain vend.
+/// Those who can decide an uncertain vend, and those who hear of all the machine's incidents.
+fn told_of_sales(scope: &Scope<'_>, site_id: &SiteId) -> BTreeSet<MemberId> {
+    let mut all = in_charge(scope, site_id, Permission::Resolve);
+    if scope.has(Change::MachineIncidents) {
+        all.extend(in_charge(scope, site_id, Permission::Machines));
+    }
+    all
+}
+
 pub(crate) fn vend_uncertain(scope: &mut Scope<'_>, vend: &Vend) {
     let site_id = tables::must(machine_records::find(scope, &vend.machine_id)).site;
-    for id in in_charge(scope, &site_id, Permission::Resolve) {
+    for id in told_of_sales(scope, &site_id) {
         email::enqueue(scope, &id, &SiteId::NONE, MailKind::Uncertain, &vend.id);
     }
 }
 
-/// Those who manage a machine.
-pub(crate) fn alarm(scope: &mut Scope<'_>, machine: &Machine, words: &str) {
-    for id in in_charge(scope, &machine.site, Permission::Machines) {
-        email::enqueue(
-            scope,
-            &id,
-            &SiteId::NONE,
-            MailKind::Alarm,
-            &format!("{}: {words}", machine.id),
-        );
+/// Those who were told that it began.
+pub(crate) fn incident_over(scope: &mut Scope<'_>, machine: &Machine, it: &MachineIncident) {
+    let told = match it.id.starts_with("sale/") {
+        true => told_of_sales(scope, &machine.site),
+        false => in_charge(scope, &machine.site, Permission::Machines),
+    };
+    let text = format!("This is over: {}", it.text);
+    for id in told {
+        email::enqueue(scope, &id, &SiteId::NONE, MailKind::Alarm, &text);
     }
+}
+
+/// Those who manage a machine.
+pub(crate) fn alarm(scope: &mut Scope<'_>, machine: &Machine, text: &str) {
+    for id in in_charge(scope, &machine.site, Permission::Machines) {
+        email::enqueue(scope, &id, &SiteId::NONE, MailKind::Alarm, text);
+    }
+}
+
+/// Whether anybody would get the emails about the incidents of a machine at this site.
+#[must_use]
+pub fn emails_incidents(state: &dyn StateRead, site_id: &SiteId) -> bool {
+    let scope = Scope::present(state);
+    let gets = |id: &MemberId| persons::person(state, id).gets(MailKind::Alarm);
+    scope.has(Change::MachineIncidents)
+        && (in_charge(&scope, site_id, Permission::Machines).iter()).any(gets)
 }
 
 /// Those who can accept an application.

@@ -2,13 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use dctrl_proto::v1::{AllowedAddress, ChangeCoin, Outpoint, Payout, PayoutState, Refusal, Sats};
+use dctrl_proto::v1::{
+    AllowedAddress, ChangeCoin, MailKind, Outpoint, Payout, PayoutState, Refusal, Sats,
+};
 use dctrl_wallet::Chain;
 use prost::Message;
 
 use crate::StateRead;
 use crate::core::page::{Page, bad_cursor, filtered, page_rows};
 use crate::core::{founded::Founded, tables};
+use crate::identity::persons;
 use crate::money::payments;
 use crate::money::payouts::{self, keys};
 
@@ -178,6 +181,21 @@ pub fn unswept_sats(state: &dyn StateRead) -> Sats {
         .filter(is_left)
         .map(|(_, sats, ..)| sats)
         .sum()
+}
+
+/// The payouts that wait for copayers, none of whom has an email address.
+#[must_use]
+pub fn unheard_payouts(state: &dyn StateRead) -> Vec<String> {
+    let is_unheard = |payout: &Payout| {
+        let awaited = (payout.awaited.iter()).filter_map(|who| who.strip_prefix("member/"));
+        let gets = |id: &str| persons::person(state, &id.into()).gets(MailKind::Payout);
+        awaited.map(gets).max() == Some(false)
+    };
+    let open = tables::walk(state, keys::PAYOUTS_OPEN).map(|(key, _)| {
+        let id = String::from_utf8_lossy(&key[keys::PAYOUTS_OPEN.len()..]);
+        tables::must(payouts::find(state, &id))
+    });
+    open.filter(is_unheard).map(|payout| payout.id).collect()
 }
 
 #[cfg(test)]

@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{BasketLine, MachineId, Slot, Vend};
 
 use crate::StateRead;
@@ -13,7 +14,9 @@ use crate::core::tables;
 use crate::money::vend_records;
 use crate::vending::catalogue::{self, keys, records};
 use crate::vending::fridge;
+use crate::vending::incidents::pace;
 use crate::vending::programs::promotion;
+use crate::vending::vends::quotes;
 
 /// Whether the slot's numbers add up.
 pub(crate) fn adds_up(slot: &Slot) -> bool {
@@ -25,10 +28,21 @@ pub(crate) fn adds_up(slot: &Slot) -> bool {
 pub(crate) fn save(scope: &mut Scope<'_>, slot: Slot) {
     assert!(adds_up(&slot), "slot {slot:?} does not add up");
     scope.put(keys::slot(&slot.machine_id, &slot.slot), &slot);
+    quotes::slot_changed(scope, &slot);
     scope.emit_record(records::slot(slot));
 }
 
-/// Holds one unit for `vend`; the quote's guard saw that there is one.
+/// Counts that a slot's motor has turned in vain, or that nobody knows whether anything came out.
+pub(crate) fn count_failure(scope: &mut Scope<'_>, machine_id: &MachineId, name: &str) {
+    if scope.has(Change::OnlyWhatCanBeDelivered)
+        && let Ok(mut slot) = catalogue::slot(scope, machine_id, name)
+    {
+        slot.failures = slot.failures.saturating_add(1);
+        save(scope, slot);
+    }
+}
+
+/// Holds one unit for `vend`; the caller has seen that there is one.
 pub(crate) fn hold(scope: &mut Scope<'_>, vend: &mut Vend) {
     change(scope, vend, |slot| {
         slot.stock -= 1;
@@ -57,14 +71,23 @@ pub(crate) fn sell(scope: &mut Scope<'_>, vend: &mut Vend) {
     change(scope, vend, |slot| {
         slot.held -= 1;
         slot.sold += 1;
+        // An old sale that an operator settles says nothing about a slot that has jammed since.
+        if !slot.is_jammed() {
+            slot.failures = 0;
+        }
     });
+    pace::count_sale(scope, &vend.machine_id);
     promotion::count(scope, vend);
     vend.holds_stock = false;
 }
 
 /// Records a sale that the machine made on its own. If the stock was 0, `received` is corrected.
 pub(crate) fn sell_unheld(scope: &mut Scope<'_>, machine_id: &MachineId, name: &str) {
-    if let Ok(slot) = catalogue::slot(scope, machine_id, name) {
+    if let Ok(mut slot) = catalogue::slot(scope, machine_id, name) {
+        if slot.failures > 0 && !slot.is_jammed() {
+            slot.failures = 0;
+            save(scope, slot.clone());
+        }
         let line = BasketLine {
             slot: slot.slot,
             product_id: slot.product_id,

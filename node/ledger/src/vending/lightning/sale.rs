@@ -85,8 +85,9 @@ pub(crate) fn follow(scope: &mut Scope<'_>, vend: &mut Vend) {
 }
 
 /// The node holds the price: the vend waits for its machine.
-pub(super) fn hold(scope: &mut Scope<'_>, mut invoice: LightningInvoice) {
+pub(super) fn hold(scope: &mut Scope<'_>, mut invoice: LightningInvoice, waits_until_ms: u64) {
     let mut vend = tables::must(vend_records::find(scope, &invoice.id));
+    vend.waits_until_ms = waits_until_ms;
     debt::hold(scope, &invoice, &books::vend(&vend));
     invoice.set_state(Held);
     invoices::keep(scope, &mut invoice);

@@ -125,9 +125,14 @@ fn views(
     let show = |mut machine: Machine| {
         let door = machine_records::door(state, &machine.id);
         let is_tool_agent = machine_records::is_tool_agent(state, &machine.id);
+        let slots = match &all_slots {
+            Some(all) => all.get(&machine.id),
+            None => slots(state, &machine.id),
+        };
         let works = match door.is_some() || is_tool_agent {
             true => sellable::require_alive(&view, &machine),
-            false => sellable::require(&view, &machine),
+            false => sellable::require(&view, &machine)
+                .and_then(|()| sellable::require_working_slot(&machine, &slots)),
         };
         let not_sellable = match works {
             Ok(()) => String::new(),
@@ -144,11 +149,7 @@ fn views(
             _ => true,
         };
         MachineView {
-            slots: match &all_slots {
-                _ if !reads("slot") => Vec::new(),
-                Some(all) => all.get(&machine.id),
-                None => slots(state, &machine.id),
-            },
+            slots: if reads("slot") { slots } else { Vec::new() },
             not_sellable,
             is_tool_agent,
             door: door.map(|door| {

@@ -1,7 +1,9 @@
 //! Whether a machine, and which of its slots, can be sold from now.
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::refusal::Reason;
-use dctrl_proto::v1::{FederationPart, Machine, Refusal};
+use dctrl_proto::sellable::{Outage, QUEUE_MAX, SlotTrouble};
+use dctrl_proto::v1::{FederationPart, Machine, Refusal, Slot};
 
 use crate::core::decided;
 use crate::core::refuse::{ensure, exhausted, precond};
@@ -11,10 +13,6 @@ use crate::vending::machines::lease;
 
 /// The most slots that a refusal lists, since it is stored in a receipt.
 const NAMED_MAX: usize = 12;
-
-/// Paid vends that wait for one machine before it takes no more purchases. The whole queue is part
-/// of every event about the machine.
-pub(crate) const QUEUE_MAX: usize = 100;
 
 /// Refuses with the first reason why `machine` cannot be sold from.
 pub(crate) fn require(view: &View<'_>, machine: &Machine) -> Result<(), Refusal> {
@@ -26,40 +24,58 @@ pub(crate) fn require(view: &View<'_>, machine: &Machine) -> Result<(), Refusal>
     })
 }
 
-/// Refuses with the first reason why `machine` would not carry out an order.
-pub(crate) fn require_alive(view: &View<'_>, machine: &Machine) -> Result<(), Refusal> {
-    let id = &machine.id;
-    ensure(machine.enabled, || {
-        precond(reason!("machine.enabled", machine_id = id))
-    })?;
-    ensure(!machine.quarantined, || {
-        precond(reason!("machine.quarantined", id))
-    })?;
-    ensure(machine.heartbeat_at_ms > 0, || {
-        precond(reason!("machine.heartbeat/never", id))
-    })?;
-    ensure(!lease::is_silent(view, machine), || {
-        let silent_ms = view.time_ms.saturating_sub(machine.heartbeat_at_ms);
-        precond(reason!("machine.heartbeat/silent", id, silent_ms))
-    })?;
-    ensure(machine.ready, || {
-        precond(reason!("machine.ready", id, why = machine.detail))
-    })?;
-    ensure(!waits_for_a_lost_receipt(view, machine), || {
-        precond(reason!("machine.uncertain", id))
-    })
+/// The first reason why `machine` would not carry out an order.
+pub(crate) fn outage(view: &View<'_>, machine: &Machine) -> Option<Outage> {
+    let outstanding = || vend_records::find(view.state, &machine.outstanding_vend).ok();
+    let outage = machine.outage(view.time_ms, lease::is_silent(view, machine), outstanding);
+    outage.filter(|it| *it != Outage::Unanswered || view.has(Change::OnlyWhatCanBeDelivered))
 }
 
-/// Refuses a slot that the machine's agent cannot serve. One that has not said
-/// which slots it can serve is believed to have them all.
-pub(crate) fn require_slot(machine: &Machine, slot: &str) -> Result<(), Refusal> {
-    let Some(served) = &machine.served else {
+/// Refuses with that reason.
+pub(crate) fn require_alive(view: &View<'_>, machine: &Machine) -> Result<(), Refusal> {
+    let Some(outage) = outage(view, machine) else {
         return Ok(());
     };
-    ensure(served.slots.iter().any(|one| one == slot), || {
-        let (id, there) = (&machine.id, named(&served.slots));
-        precond(reason!("slot.served", id, slot, served = there))
-    })
+    let id = &machine.id;
+    Err(precond(match outage {
+        Outage::Disabled => reason!("machine.enabled", machine_id = id),
+        Outage::Quarantined => reason!("machine.quarantined", id),
+        Outage::NeverHeard => reason!("machine.heartbeat/never", id),
+        Outage::Silent => {
+            let silent_ms = view.time_ms.saturating_sub(machine.heartbeat_at_ms);
+            reason!("machine.heartbeat/silent", id, silent_ms)
+        }
+        Outage::NotReady => reason!("machine.ready", id, why = machine.detail),
+        Outage::Unanswered => reason!("machine.unanswered", id),
+        Outage::LostReceipt => reason!("machine.uncertain", id),
+    }))
+}
+
+/// Refuses a slot that does not sell. One that is empty passes unless a unit is needed.
+pub(crate) fn require_slot(
+    machine: &Machine,
+    slot: &Slot,
+    needs_unit: bool,
+) -> Result<(), Refusal> {
+    let (machine_id, name) = (&machine.id, &slot.slot);
+    Err(precond(match slot.trouble(Some(machine)) {
+        Some(SlotTrouble::NoMotor) => {
+            let served = named(&machine.served.clone().unwrap_or_default().slots);
+            reason!("slot.served", id = machine_id, slot = name, served)
+        }
+        Some(SlotTrouble::Jammed) => reason!("slot.jammed", slot = name, machine_id),
+        Some(SlotTrouble::SoldOut) if needs_unit => {
+            reason!("slot.stock/empty", slot = name, machine_id)
+        }
+        _ => return Ok(()),
+    }))
+}
+
+/// Refuses a machine in which all that could be sold is jammed.
+pub(super) fn require_working_slot(machine: &Machine, slots: &[Slot]) -> Result<(), Refusal> {
+    let can_sell = slots.iter().any(|it| it.trouble(Some(machine)).is_none());
+    let jammed = slots.iter().find(|it| it.is_jammed() && !can_sell);
+    jammed.map_or(Ok(()), |slot| require_slot(machine, slot, true))
 }
 
 fn named(slots: &[String]) -> Reason {
@@ -69,10 +85,4 @@ fn named(slots: &[String]) -> Reason {
         1..=NAMED_MAX => reason!("part/slots_all", slots = first),
         count => reason!("part/slots_some", slots = first, more = count - NAMED_MAX),
     }
-}
-
-/// Whether the outstanding order has timed out without a receipt.
-fn waits_for_a_lost_receipt(view: &View<'_>, machine: &Machine) -> bool {
-    let vend = vend_records::find(view.state, &machine.outstanding_vend);
-    vend.is_ok_and(|vend| !crate::vending::vends::is_ordered(vend.state()))
 }

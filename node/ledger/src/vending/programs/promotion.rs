@@ -1,5 +1,6 @@
 //! What a program takes off for one member.
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{MemberId, Product, Program, Regular, SiteId, Vend};
 use dctrl_wasm::{Entry, Number};
@@ -13,6 +14,7 @@ use crate::core::tables;
 use crate::identity::{club_records, machine_records};
 use crate::money::exchange_rates::costs::Unit;
 use crate::money::vend_records;
+use crate::vending::vends::is_open;
 
 /// The promotion that counts for a member at a site.
 pub(crate) struct Promotion {
@@ -55,7 +57,8 @@ impl Promotion {
         let program = having(state, site_id, Entry::Promotion).next()?;
         let key = key(&program, site_id, member_id);
         let Regular { bought, vend_id } = regular(state, &key);
-        if vend_records::find(state, &vend_id).is_ok_and(|vend| vend.holds_stock) {
+        let is_unpaid = |it: &Vend| view.has(Change::QuotesHoldNothing) && is_open(it.state());
+        if vend_records::find(state, &vend_id).is_ok_and(|it| it.holds_stock || is_unpaid(&it)) {
             return None;
         }
         let mut rule = Rule::new(state, program, Entry::Promotion, view.time_ms);

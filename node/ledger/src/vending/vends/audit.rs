@@ -81,7 +81,7 @@ fn machines_do_one_thing_at_a_time(state: &dyn StateRead, found: &mut Findings) 
     queued.sort();
     let mut authorised: Vec<String> = Vec::new();
     for vend in tables::rows::<Vend>(state, vend_records::VENDS) {
-        if vend.state() == Authorised {
+        if vend.state() == Authorised && !vend.awaits_call {
             authorised.push(vend.id);
         } else if vends::is_ordered(vend.state()) {
             let machine = machine_records::find(state, &vend.machine_id);

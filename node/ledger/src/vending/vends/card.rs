@@ -3,12 +3,13 @@
 
 use dctrl_proto::account::books;
 use dctrl_proto::currency::{cash_price, decimals};
-use dctrl_proto::v1::VendState::{Authorised, Credited, Dispensed};
+use dctrl_proto::v1::VendState::{Credited, Dispensed};
 use dctrl_proto::v1::{
     CardSale, Club, EntryKind, Machine, Product, SiteEntry, SiteId, Vend, VendCharge,
 };
 
-use super::{charge, save, step, window};
+use super::window::{self, Presence};
+use super::{charge, save};
 use crate::StateRead;
 use crate::core::keys::text;
 use crate::core::scope::{Scope, View};
@@ -81,8 +82,7 @@ pub(crate) fn pay(scope: &mut Scope<'_>, mut vend: Vend, sale: &CardSale, curren
         amount: sale.amount,
         payment_id: sale.payment_id.clone(),
     });
-    step(scope, &mut vend, Authorised, "Paid by card.");
-    window::enqueue(scope, &mut vend);
+    window::authorise(scope, &mut vend, "Paid by card.", Presence::Given);
 }
 
 /// Orders the refund of a payment that its vend cannot take.

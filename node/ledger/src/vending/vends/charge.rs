@@ -1,13 +1,13 @@
 //! Vends that a site account pays for. The price is held until the machine has answered.
 
 use dctrl_proto::account::{books, named};
-use dctrl_proto::v1::VendState::{Authorised, Credited, Dispensed};
+use dctrl_proto::v1::VendState::{Credited, Dispensed};
 use dctrl_proto::v1::{
     AccountTerms, BasketLine, EntryKind, MemberId, Product, Refusal, SiteEntry, SiteId, Vend,
     VendCharge,
 };
 
-use super::{step, window};
+use super::window::{self, Presence};
 use crate::core::refuse::precond;
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
@@ -82,13 +82,8 @@ pub(crate) fn pay(scope: &mut Scope<'_>, vend: &mut Vend, charge: VendCharge) {
         },
     );
     vend.charge = Some(charge);
-    step(
-        scope,
-        vend,
-        Authorised,
-        "The price is held on the site account.",
-    );
-    window::enqueue(scope, vend);
+    let detail = "The price is held on the site account.";
+    window::authorise(scope, vend, detail, Presence::Given);
 }
 
 /// Earns or returns the price when the vend has come to its end.

@@ -7,8 +7,7 @@ use dctrl_proto::v1::VendState::{Accepted, Authorised, Dispatched, Uncertain};
 use dctrl_proto::v1::{HeldReason, Vend};
 
 use super::{
-    QUEUE_WAIT_MS, SEEN_WAIT_MS, end, failed, is_open, is_ordered, order_timeout_ms, reconsider,
-    uncertain, window,
+    SEEN_WAIT_MS, end, failed, is_open, is_ordered, order_timeout_ms, reconsider, uncertain, window,
 };
 use crate::core::deadlines::Queue;
 use crate::core::scope::Scope;
@@ -35,7 +34,7 @@ fn due_ms(vend: &Vend, now_ms: u64, held_ms: u64) -> Option<u64> {
             Some(vend.recheck_at_ms.min(vend.expires_at_ms))
         }
         state if is_open(state) => Some(vend.expires_at_ms),
-        Authorised => Some(now_ms + QUEUE_WAIT_MS),
+        Authorised => Some(window::due_ms(vend, now_ms)),
         Dispatched | Accepted => Some(order_timeout_ms(vend)),
         Uncertain if vend.held_reason() == HeldReason::HeldWaits => Some(now_ms + held_ms),
         _ => None,
@@ -60,9 +59,17 @@ fn fire(scope: &mut Scope<'_>, vend: &mut Vend) {
         schedule(scope, vend);
     } else if is_ordered(state) {
         uncertain(scope, vend, false, "No receipt came in time.");
+    } else if state == Authorised && vend.awaits_call {
+        failed(scope, vend, "Nobody has called for it.");
+    } else if state == Authorised && window::extend(scope, vend) {
+        super::save(scope, vend);
+        schedule(scope, vend);
     } else if state == Authorised {
         window::leave_queue(scope, vend);
-        failed(scope, vend, "The machine was not free in time.");
+        failed(scope, vend, window::NOT_IN_TIME);
+        if vend.waits_until_ms > 0 {
+            window::dispatch_next(scope, &vend.machine_id);
+        }
     } else if state == Uncertain {
         end::release(scope, vend);
     }

@@ -12,6 +12,7 @@ use crate::money::books;
 use crate::money::payouts::shares;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 use crate::vending::catalogue::stock;
+use crate::vending::incidents::{self, troubles};
 use crate::vending::lightning::sale;
 use crate::vending::vends::keys;
 
@@ -58,6 +59,7 @@ pub(crate) fn uncertain(scope: &mut Scope<'_>, vend: &mut Vend, has_receipt: boo
     sale::doubt(scope, vend, has_receipt, reason);
     step(scope, vend, Uncertain, reason);
     officers::vend_uncertain(scope, vend);
+    incidents::note(scope, &vend.machine_id, troubles::of_vend(vend));
 }
 
 /// An operator decides an uncertain vend.

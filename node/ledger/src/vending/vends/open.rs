@@ -1,10 +1,11 @@
 //! Vends that wait for money.
 
 use dctrl_proto::v1::PaymentState::{Confirmed, Final, Seen};
-use dctrl_proto::v1::VendState::{Authorised, Credited, Expired, PaymentSeen, Reserved, Underpaid};
+use dctrl_proto::v1::VendState::{Credited, Expired, PaymentSeen, Reserved, Underpaid};
 use dctrl_proto::v1::{Payment, Policy, Sats, Vend};
 
-use super::{SEEN_WAIT_MS, is_open, step, window};
+use super::window::{self, Presence};
+use super::{SEEN_WAIT_MS, is_open, quotes, save, step};
 use crate::core::money;
 use crate::core::scope::Scope;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
@@ -45,12 +46,16 @@ pub(crate) fn reconsider(scope: &mut Scope<'_>, vend: &mut Vend) {
     }
     let pending_sats = pending_sats(scope, vend);
     let now_ms = scope.time_ms();
-    let enough_on_its_way = pending_sats >= missing;
+    let (enough_on_its_way, held_before) = (pending_sats >= missing, vend.holds_stock);
     if now_ms >= vend.expires_at_ms
         && !(enough_on_its_way && now_ms < vend.expires_at_ms + SEEN_WAIT_MS)
     {
-        close(scope, vend);
-        return;
+        return close(scope, vend, "No payment came in time.");
+    }
+    if !enough_on_its_way {
+        quotes::return_unit(scope, vend);
+    } else if let Err(why) = quotes::take_unit(scope, vend) {
+        return quotes::give_way(scope, vend, why);
     }
     let (state, detail) = if pending_sats > Sats::ZERO {
         (
@@ -64,6 +69,8 @@ pub(crate) fn reconsider(scope: &mut Scope<'_>, vend: &mut Vend) {
     };
     if state != vend.state() {
         step(scope, vend, state, &detail);
+    } else if held_before != vend.holds_stock {
+        save(scope, vend);
     }
 }
 
@@ -101,20 +108,22 @@ fn authorise(scope: &mut Scope<'_>, vend: &mut Vend) {
         (Sats::ZERO, forgiven) => format!("Paid; {forgiven} sats were missing and forgiven."),
         _ => format!("Paid; {surplus} sats more than the price were credited."),
     };
-    step(scope, vend, Authorised, &detail);
-    window::enqueue(scope, vend);
+    window::authorise(scope, vend, &detail, Presence::SinceQuote);
 }
 
-/// Too late: the unit goes back on sale, and what has come is credited.
-fn close(scope: &mut Scope<'_>, vend: &mut Vend) {
+/// Ends the wait: the unit goes back on sale, and what has come is credited.
+pub(super) fn close(scope: &mut Scope<'_>, vend: &mut Vend, why: &str) {
     stock::release(scope, vend);
     let held = unspent_sats(vend);
     if held == Sats::ZERO {
-        step(scope, vend, Expired, "No payment came in time.");
+        step(scope, vend, Expired, why);
         return;
     }
     credit(scope, vend, "underpaid", held);
-    let detail = format!("Underpaid; {held} sats were credited.");
+    let detail = match vend.has_given_way {
+        true => why.to_owned(),
+        false => format!("Underpaid; {held} sats were credited."),
+    };
     step(scope, vend, Credited, &detail);
 }
 
@@ -156,8 +165,7 @@ pub(crate) fn pay_from_tab(scope: &mut Scope<'_>, vend: &mut Vend) {
 
 /// The machine has the price in coins and notes.
 pub(crate) fn pay_in_cash(scope: &mut Scope<'_>, vend: &mut Vend) {
-    step(scope, vend, Authorised, "Paid in cash.");
-    window::enqueue(scope, vend);
+    window::authorise(scope, vend, "Paid in cash.", Presence::Given);
 }
 
 /// The whole price lies in the books for a vend that had received nothing.
@@ -169,6 +177,5 @@ pub(crate) fn pay_at_once(scope: &mut Scope<'_>, vend: &mut Vend, detail: &str) 
         vend.id
     );
     vend.received_sats = vend.price_sats;
-    step(scope, vend, Authorised, detail);
-    window::enqueue(scope, vend);
+    window::authorise(scope, vend, detail, Presence::Given);
 }

@@ -172,6 +172,7 @@ fn uncount(scope: &mut Scope<'_>, vend: &mut Vend, payment: &mut Payment, from: 
     } else if vend.state() == Authorised {
         development_assert!(held == at_stake_sats(vend), "a paid vend holds its price");
         vend.forgiven_sats = Sats::ZERO;
+        (vend.awaits_call, vend.waits_until_ms) = (false, 0);
         leave_queue(scope, vend);
         step(scope, vend, Reserved, "A counted payment is gone.");
     }

@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use dctrl_proto::action::Description;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{MachineId, MemberId, Refusal, Vend};
+use dctrl_proto::v1::{MachineId, MemberId, Refusal, Vend, VendState};
 
 use crate::StateRead;
 use crate::core::audience::{Reader, Whose};
@@ -168,4 +170,19 @@ pub(super) fn require_proof(
     id: &str,
 ) -> Result<(), Refusal> {
     vend_records::find(state, id).map_or(Ok(()), |_| found_vend(state, reader, id).map(drop))
+}
+
+/// The unpaid quotes of a machine that hold a unit, oldest first. Only protocol version 3 has such.
+#[must_use]
+pub fn holding_quotes(state: &dyn StateRead, machine_id: &MachineId) -> Vec<Vend> {
+    let newest = vends(state, &Reader::Officer, 100, "", machine_id).map(|page| page.rows);
+    let holds = |it: &Vend| it.holds_stock && it.state() == VendState::Reserved;
+    newest.into_iter().flatten().rev().filter(holds).collect()
+}
+
+/// For how long after a node has received this action something can move. None if there is no limit.
+#[must_use]
+pub fn moves_within_ms(state: &dyn StateRead, action: &Description) -> Option<u64> {
+    let is_limited = Change::NothingMovesLate.is_in(tables::meta(state).rules);
+    (is_limited && action.is_urgent()).then_some(action.wait_ms)
 }

@@ -113,6 +113,7 @@ impl Federation {
             signature: key.sign(&signing_bytes(&body)),
             key: key.public(),
             body,
+            received_at_ms: 0,
         }
     }
 
@@ -286,6 +287,17 @@ impl Federation {
 
     pub(crate) fn quote(&mut self) -> Vend {
         self.try_quote("A1").unwrap()
+    }
+
+    /// A quote whose payment is on its way.
+    pub(crate) fn hold_unit(&mut self) {
+        let vend = self.quote();
+        self.see(&NODES, &payment(&vend, 1, PRICE));
+    }
+
+    /// The buyer of a paid vend says that they are at the machine.
+    pub(crate) fn call(&mut self, seed: u8, vend: &Vend) {
+        self.does(seed, "vend.call", serde_json::json!({"vend_id": vend.id}));
     }
 
     /// A quote for nobody in particular, asked for at the machine.

@@ -73,6 +73,7 @@ fn the_longest_signed_psbt_fits_into_an_action() {
         body: body.encode_to_vec(),
         key: vec![0xff; 32],
         signature: vec![0xff; 64],
+        received_at_ms: 0,
     };
     assert!(action.encoded_len() <= ACTION_BYTES_MAX);
 }
@@ -95,17 +96,17 @@ fn what_eighty_cans_have_brought_is_paid_at_once_and_signed_by_all_in_one_action
 
 #[test]
 fn the_cost_of_an_action_covers_reading_a_payout_of_many_coins() {
-    let mut federation = with_coins(90, 1_500);
-    let payout = large(&mut federation, 121_300);
     // A refused action writes nothing that would pay for the read.
-    let again = federation.action(
-        DAVE,
-        &PayoutSign {
-            payout_id: payout.id,
+    let [few, many] = [101_000, 121_300].map(|sats| {
+        let mut federation = with_coins(90, 1_500);
+        let sign = PayoutSign {
+            payout_id: large(&mut federation, sats).id,
             psbt: vec![0],
-        },
-    );
-    assert!(federation.block(&[again])[0].refusal.is_some());
+        };
+        federation.submit(DAVE, &sign).unwrap_err();
+        federation.last.unwrap().work
+    });
+    assert!(many > few, "{many} {few}");
 }
 
 #[test]

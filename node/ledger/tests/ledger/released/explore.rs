@@ -245,6 +245,7 @@ impl Explorer {
             key: public_key(transaction.seed()).to_vec(),
             body: transaction.bytes,
             signature: vec![2; 64],
+            received_at_ms: 0,
         };
         let actions: Vec<SignedAction> = step.transactions.into_iter().map(unsigned).collect();
         let state = &self.player.state;

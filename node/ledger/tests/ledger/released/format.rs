@@ -158,6 +158,7 @@ impl Transaction {
             body: self.bytes.clone(),
             key: public.clone(),
             signature: key.sign(&signing_bytes(&self.bytes)),
+            received_at_ms: 0,
         };
         action.encode_to_vec()
     }

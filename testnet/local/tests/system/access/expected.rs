@@ -162,6 +162,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("list.leave", &[MEMBERS]),
     ("list.set", &[MEMBERS]),
     ("machine.accept", &[&[Machine]]),
+    ("machine.alert", &[&[Node]]),
     ("machine.doubt", &[&[Node]]),
     ("machine.heartbeat", &[&[Machine]]),
     ("machine.receipt", &[&[Machine]]),
@@ -291,6 +292,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("training.record", &[MEMBERS]),
     ("training.set", RUN_A_SITE),
     ("training.withdraw", &[MEMBERS]),
+    ("vend.call", BUY),
     ("vend.cancel", BUY),
     ("vend.quote", BUY),
     ("vend.resolve", RESOLVE),
@@ -315,7 +317,7 @@ pub(super) const EVERYDAY: &str = "\
     presence.set promise.edit promise.make promise.step recovery.request sale.take sale.undo \
     space.announce sso.withdraw \
     tab.top_up tool.lock tool.maintain tool.start tool.stop tool.take training.record \
-    training.withdraw vend.cancel vend.quote";
+    training.withdraw vend.call vend.cancel vend.quote";
 
 /// Each query with its request, and who is answered; nobody is named if no token is looked at.
 pub(crate) const QUERIES: &[(&str, &str, Option<Those>)] = &[

@@ -86,6 +86,7 @@ pub(super) async fn all(stage: &Stage, cast: &Cast) -> Result<()> {
             body,
             key: key.clone(),
             signature,
+            received_at_ms: 0,
         })
     };
     let right = format!("{PSS}:32 -sign own.pem");

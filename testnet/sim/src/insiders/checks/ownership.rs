@@ -66,8 +66,12 @@ const PAID_DUES: &str = "dues dues-review dues-review-at membership";
 /// By the start of an action's name: the tables in which it may change rows that are not its own.
 const MAY_CHANGE: &[(&str, &str)] = &[
     // Anybody is a customer at any machine.
-    ("vend.quote", "machine slot order open-quote"),
-    ("vend.cancel", "machine slot open-quote"),
+    (
+        "vend.quote",
+        "machine slot order open-quote slot-quote slot-gone slot-gone-due",
+    ),
+    ("vend.call", "machine order"),
+    ("vend.cancel", "machine slot open-quote slot-quote"),
     // A site's member spends from her account there, and tops it up.
     ("vend.quote", SITE_BOOKS),
     ("account.deposit", SITE_BOOKS),
@@ -99,6 +103,8 @@ const MAY_CHANGE: &[(&str, &str)] = &[
     ("node.propose", "node-proposal"),
     ("node.approve", "node-proposal"),
     ("node.leave", "principal node-proposal"),
+    // The ledger checks what a node reports of a machine.
+    ("machine.alert", "condition"),
     // Any node may have served a program.
     ("api_key.report", "api-key-used"),
     // The operators have decided that this node serves invoices.

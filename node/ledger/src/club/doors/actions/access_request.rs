@@ -1,6 +1,6 @@
 //! `door.knock`: a refusal would be one node's word, so the answer is an order even if it is no.
 
-use dctrl_proto::v1::{DoorKnock, Refusal, Verdict};
+use dctrl_proto::v1::{DoorKnock, DoorOrder, Refusal, Verdict};
 
 use crate::club::doors;
 use crate::core::caller::Caller;
@@ -29,7 +29,12 @@ impl Action for DoorKnock {
     }
 
     fn execute(self, verdict: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
-        doors::order(scope, &self.machine_id, self.nonce, verdict);
+        let answer = DoorOrder {
+            nonce: self.nonce,
+            verdict: verdict.into(),
+            expires_at_ms: 0,
+        };
+        doors::order(scope, &self.machine_id, answer);
         self.machine_id.into()
     }
 }

@@ -1,7 +1,8 @@
 //! `door.open`: a member's key in the place of a fob.
 
+use dctrl_proto::action::Payload;
 use dctrl_proto::site::is_admin_role;
-use dctrl_proto::v1::{DoorOpen, MemberId, Passage, Refusal, Verdict};
+use dctrl_proto::v1::{DoorOpen, DoorOrder, MemberId, Passage, Refusal, Verdict};
 
 use crate::club::doors::{self, Entrance};
 use crate::core::caller::Caller;
@@ -59,8 +60,13 @@ impl Action for DoorOpen {
         Ok(own.to_owned())
     }
 
-    fn execute(self, member_id: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
-        doors::order(scope, &self.machine_id, 0, Verdict::Open);
+    fn execute(self, member_id: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        let order = DoorOrder {
+            nonce: 0,
+            verdict: Verdict::Open.into(),
+            expires_at_ms: caller.waits_until_ms(&scope.view(), Self::ACTION),
+        };
+        doors::order(scope, &self.machine_id, order);
         let mut entry = Passage {
             machine_id: self.machine_id,
             time_ms: scope.time_ms(),

@@ -64,13 +64,14 @@ impl Action for DoorUnlock {
         self,
         (mut door, member_id): Self::Plan,
         scope: &mut Scope<'_>,
-        _: &Caller,
+        caller: &Caller,
     ) -> String {
         let verdict;
         (door.unlocked_until_ms, verdict) = match u64::from(self.hours) {
             0 => (0, Verdict::LockedAgain),
             hours => (scope.time_ms() + hours * HOUR_MS, Verdict::Unlocked),
         };
+        door.unlock_by_ms = caller.waits_until_ms(&scope.view(), Self::ACTION);
         scope.put(text(machine_records::DOORS, &door.machine_id), &door);
         lists::QUEUE.enqueue(scope, &door.machine_id);
         space::machine_changed(scope, &door.machine_id);

@@ -1,6 +1,8 @@
 //! `fob.pay`: charges the purchase on a machine's screen to the fob's owner.
 
+use dctrl_proto::action::Payload;
 use dctrl_proto::fob::{PIN_SECRET_FIELD, PIN_SECRET_ID_BYTES, WRONG_PIN, pay_bytes};
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     Fob, FobPay, Machine, MemberId, Refusal, Sats, SiteId, Vend, VendCharge, VendState,
@@ -112,6 +114,10 @@ impl Action for FobPay {
         )?;
         let machine = machine_records::find(state, &vend.machine_id)?;
         machines::sellable::require(view, &machine)?;
+        if view.has(Change::QuotesHoldNothing) && vend.basket.is_empty() {
+            let slot = catalogue::slot(state, &vend.machine_id, &vend.slot)?;
+            machines::sellable::require_slot(&machine, &slot, !vend.holds_stock)?;
+        }
         let bytes = pay_bytes(&tables::meta(state).cluster, &vend.id);
         let has_pin = !self.pin_key.is_empty();
         ensure(
@@ -148,7 +154,7 @@ impl Action for FobPay {
         self,
         (mut fob, mut vend, promoted, charge): Self::Plan,
         scope: &mut Scope<'_>,
-        _: &Caller,
+        caller: &Caller,
     ) -> String {
         if !self.pin_key.is_empty() && charge.is_none() {
             let pin = [self.pin_key, self.pin_secret_id].concat();
@@ -168,6 +174,7 @@ impl Action for FobPay {
         }
         vend.member_id = fob.member_id;
         vend.claim_key.clear();
+        vend.waits_until_ms = caller.waits_until_ms(&scope.view(), Self::ACTION);
         promoted.note(scope, &vend);
         match charge {
             Some(charge) => vends::charge::pay(scope, &mut vend, charge),

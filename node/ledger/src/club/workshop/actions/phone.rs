@@ -1,6 +1,7 @@
 //! What a member does at a tool with a phone: start it, stop it, and pay for material.
 
 use dctrl_proto::account::COUNT_MAX;
+use dctrl_proto::action::Payload;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     AccountTerms, MachineId, Refusal, Tool, ToolCommand, ToolOrder, ToolSession, ToolStart,
@@ -90,6 +91,7 @@ impl Action for ToolStart {
             command: ToolCommand::Start.into(),
             session_id: id.clone(),
             fobs: passes::listed_fobs(scope, &tool.site_id, member_id),
+            expires_at_ms: caller.waits_until_ms(&scope.view(), Self::ACTION),
         };
         order(scope, &machine_id, start);
         let session = ToolSession {
@@ -138,7 +140,7 @@ impl Action for ToolStop {
             tool_id: self.tool_id,
             command: ToolCommand::Stop.into(),
             session_id: self.session_id.clone(),
-            fobs: Vec::new(),
+            ..ToolOrder::default()
         };
         order(scope, &machine_id, stop);
         self.session_id

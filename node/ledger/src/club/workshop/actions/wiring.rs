@@ -1,5 +1,6 @@
 //! Connects a tool to its plug and reader, and tests the plug.
 
+use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{
     MachineId, Refusal, Tool, ToolAgent, ToolCommand, ToolConnect, ToolOrder, ToolTest,
     ToolTestResult, ToolWiring,
@@ -103,6 +104,7 @@ impl Action for ToolTest {
             command: ToolCommand::Test.into(),
             session_id: ids::fresh('s', caller),
             fobs: Vec::new(),
+            expires_at_ms: caller.waits_until_ms(&scope.view(), Self::ACTION),
         };
         order(scope, &machine_id, test);
         save(scope, *tool)

@@ -49,6 +49,7 @@ impl Action for SlotRestock {
         })?;
         slot.received += u64::from(self.added);
         slot.shrinkage += missing;
+        slot.failures = 0;
         slot.stock = u32::try_from(after).unwrap_or(capacity);
         Ok(slot)
     }

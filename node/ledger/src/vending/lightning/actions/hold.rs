@@ -1,5 +1,6 @@
 //! `lightning.hold`: a payment has come, and waits for the ledger's word.
 
+use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{InvoiceState, LightningHold, LightningInvoice, Refusal};
 
 use crate::core::caller::Caller;
@@ -26,7 +27,7 @@ impl Action for LightningHold {
     }
 
     /// What cannot be taken is no refusal: the node has to return it, and the payer to be told.
-    fn execute(self, mut invoice: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, mut invoice: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
         invoice.deadline_height = self.deadline_height;
         if !takers::has_room(&scope.view(), &invoice) {
             invoices::decline(scope, invoice, takers::AT_LIMIT);
@@ -36,7 +37,8 @@ impl Action for LightningHold {
             top_up::hold(scope, &mut invoice);
             invoices::save(scope, invoice);
         } else {
-            sale::hold(scope, invoice);
+            let waits_until_ms = caller.waits_until_ms(&scope.view(), Self::ACTION);
+            sale::hold(scope, invoice, waits_until_ms);
         }
         self.invoice_id
     }

@@ -14,6 +14,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::machine_records;
+use crate::vending::catalogue::stock;
 use crate::vending::machines::{self, keys, same_incarnation};
 use crate::vending::{lightning, vends};
 
@@ -76,6 +77,9 @@ impl Action for MachineReceipt {
                 scope.put(key, &self);
                 machine.last_receipt_hash = receipt_hash(&self.encode_to_vec()).to_vec();
                 machine.outstanding_vend.clear();
+                if self.outcome() == Outcome::Dispensed {
+                    machines::note_movement(scope, &mut machine, &vend);
+                }
                 machines::save(scope, machine);
                 let vend_id = vend.id.clone();
                 end(scope, vend, &self);
@@ -98,6 +102,9 @@ fn end(scope: &mut Scope<'_>, mut vend: Vend, receipt: &MachineReceipt) {
     };
     if outcome == Outcome::Dispensed {
         lightning::sale::reveal(scope, &mut vend, &receipt.preimage);
+    }
+    if outcome != Outcome::Dispensed && receipt.pulses > 0 {
+        stock::count_failure(scope, &vend.machine_id, &vend.slot);
     }
     let state = vend.state();
     if !vends::is_ordered(state) && state != VendState::Uncertain {

@@ -48,6 +48,9 @@ impl Action for MachineReport {
         if !self.sold_slot.is_empty() {
             ids::slot("sold_slot", &self.sold_slot)?;
         }
+        if !self.jammed_slot.is_empty() {
+            ids::slot("jammed_slot", &self.jammed_slot)?;
+        }
         self.tool.iter().try_for_each(check_tool)?;
         ids::id("sensor", &self.sensor)
     }
@@ -102,6 +105,9 @@ impl Action for MachineReport {
         }
         if !self.sold_slot.is_empty() {
             stock::sell_unheld(scope, &machine.id, &self.sold_slot);
+        }
+        if !self.jammed_slot.is_empty() {
+            stock::count_failure(scope, &machine.id, &self.jammed_slot);
         }
         let topic = format!("machine.{}.report", machine.id);
         let reported = MachineReported { report: Some(self) };

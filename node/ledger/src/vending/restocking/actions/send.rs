@@ -118,6 +118,7 @@ impl Action for StockReceive {
             exhausted(reason!("lot.count", max = LOTS_MAX))
         })?;
         slot.stock += units;
+        slot.failures = 0;
         slot.received += u64::from(units);
         shipment.lots = coming.0;
         Ok((slot, lots, shipment))

@@ -93,6 +93,7 @@ impl Action for SlotVisit {
         slot.received += u64::from(found + self.added);
         slot.shrinkage += u64::from(missing + self.discarded);
         slot.stock = after - slot.held;
+        slot.failures = 0;
         let visit = Visit {
             time_ms: view.time_ms,
             member_id: caller.member_id()?.to_owned(),

@@ -4,7 +4,8 @@
 //! Whatever could keep the machine from dispensing is a refusal here, before
 //! any payment is asked for.
 
-use dctrl_proto::action::Role;
+use dctrl_proto::action::{Payload, Role};
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::VendState::{Quoted, Reserved};
 use dctrl_proto::v1::product::Price;
@@ -135,7 +136,7 @@ fn price(
 }
 
 impl Action for VendQuote {
-    type Plan = Quote;
+    type Plan = (Quote, Option<Vend>);
 
     fn check(&self) -> Result<(), Refusal> {
         ids::id("machine_id", &self.machine_id)?;
@@ -165,7 +166,7 @@ impl Action for VendQuote {
         ids::id("member_id", &self.member_id)
     }
 
-    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Quote, Refusal> {
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         caller.require_own(&self.machine_id)?;
         // A payment on the chain can vanish, and would be the member's debt.
         caller.require_own_key_unless(self.from_tab || self.from_account)?;
@@ -181,15 +182,13 @@ impl Action for VendQuote {
         let slot = catalogue::slot(view.state, &self.machine_id, &self.slot)?;
         buyer(view, caller, &self.member_id, &machine.site)?;
         sellable::require(view, &machine)?;
-        sellable::require_slot(&machine, &self.slot)?;
-        ensure(slot.stock > 0 || !self.basket.is_empty(), || {
-            precond(reason!(
-                "slot.stock/empty",
-                slot = slot.slot,
-                machine_id = machine.id
-            ))
-        })?;
-        quotes::require_room(view, caller, &self.machine_id)?;
+        sellable::require_slot(&machine, &slot, self.basket.is_empty())?;
+        // A purchase that is paid at once leaves no quote open.
+        let stays_open = !(self.from_tab || self.from_account);
+        let displaced = match stays_open || !view.has(Change::QuotesHoldNothing) {
+            true => quotes::require_room(view, caller, &self.machine_id)?,
+            false => None,
+        };
         let product = catalogue::product(view.state, &slot.product_id)
             .ok_or_else(|| not_found(reason!("product/removed")))?;
         let plan = price(self, view, caller, &machine, slot.offers(&product))?;
@@ -208,18 +207,13 @@ impl Action for VendQuote {
         let free = vend_records::find(view.state, &vend_id(caller)).is_err();
         ensure(free, || precond(reason!("vend.id")))?;
         address::require_unused(view)?;
-        Ok(plan)
+        Ok((plan, displaced))
     }
 
-    fn execute(
-        self,
-        Quote {
-            priced: plan,
-            charge,
-        }: Quote,
-        scope: &mut Scope<'_>,
-        caller: &Caller,
-    ) -> String {
+    fn execute(self, plan: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        quotes::make_room(scope, plan.1);
+        let (plan, charge) = (plan.0.priced, plan.0.charge);
+        let holds_at_once = !scope.has(Change::QuotesHoldNothing);
         // A promotion can make a price in sats 0, but only for a member who asks themselves.
         let is_for_card = caller.has(Role::Node) && self.member_id.is_empty();
         let in_currency = charge.is_some()
@@ -253,7 +247,10 @@ impl Action for VendQuote {
                 .product
                 .price
                 .filter(|_| {
-                    in_currency || !self.basket.is_empty() || crate::vending::programs::exist(scope)
+                    (!holds_at_once && plan.price_sats > Sats::ZERO)
+                        || in_currency
+                        || !self.basket.is_empty()
+                        || crate::vending::programs::exist(scope)
                 })
                 .map(Into::into),
             basket: self.basket,
@@ -261,14 +258,21 @@ impl Action for VendQuote {
         };
         scope.put_bytes(vend_records::newest_key(address_index), vend.id.as_bytes());
         vends::step(scope, &mut vend, Quoted, "A price was quoted.");
-        if vend.basket.is_empty() {
+        if holds_at_once && vend.basket.is_empty() {
             stock::hold(scope, &mut vend);
         }
         plan.promoted.note(scope, &vend);
         if takes_bitcoin {
             lightning::sale::offer(scope, &mut vend, self.description_hash);
         }
-        vends::step(scope, &mut vend, Reserved, "One unit is held.");
+        let detail = match holds_at_once {
+            true => "One unit is held.",
+            false => "It waits for payment.",
+        };
+        vends::step(scope, &mut vend, Reserved, detail);
+        if self.from_tab || charge.is_some() {
+            vend.waits_until_ms = caller.waits_until_ms(&scope.view(), Self::ACTION);
+        }
         if let Some(charge) = charge {
             spending::count_key(scope, caller, &charge.site_id, charge.amount);
             vends::charge::pay(scope, &mut vend, charge);
