@@ -19,6 +19,7 @@ use dctrl_auth::Identity;
 use super::ears::Ears;
 use super::founding::{Founding, SLOTS, machine_id, machine_seed};
 use super::parties::identity;
+use super::plan::Plan;
 use crate::clock;
 use crate::prng::Prng;
 
@@ -66,9 +67,10 @@ pub(super) struct Agent {
 }
 
 impl Agent {
-    pub(super) fn new(founding: &Founding, number: usize, chance: &mut Prng) -> Self {
+    pub(super) fn new(plan: &Plan, founding: &Founding, number: usize, chance: &mut Prng) -> Self {
         let slots: BTreeMap<String, SlotLine> = SLOTS
             .iter()
+            .filter(|_| number < plan.machines)
             .map(|(slot, _, line)| {
                 let (line, pulse_ms) = (*line, PULSE_MS);
                 ((*slot).to_owned(), SlotLine { line, pulse_ms })
@@ -86,7 +88,7 @@ impl Agent {
                 slots,
                 spacing_ms: 200,
                 heartbeat_ms: 20_000,
-                asks_for_lease: number % 2 == 1,
+                asks_for_lease: number % 2 == 1 && !plan.has_visitors,
                 nonce_seed: [0; 32],
             },
             identity: identity(machine_seed(number)),

@@ -183,10 +183,22 @@ impl World {
         }
     }
 
-    /// A node has more to send: it is asked on, and nobody else.
-    pub(super) fn ask_on(&mut self, machine: usize, seat: Seat, covered: u64) {
+    /// A node's answer has come. If it has more to send, it is asked on, and nobody else.
+    pub(super) fn replayed(
+        &mut self,
+        (machine, life): (usize, u64),
+        seat: Seat,
+        frames: &[BusFrame],
+        covered: u64,
+        more: bool,
+    ) {
+        if self.agents[machine].life != life {
+            return;
+        }
+        self.agents[machine].ears.covers(seat, covered, !more);
+        self.frames_come(machine, life, frames);
         let life = self.agents[machine].life;
-        if let Some(way) = self.machine_way() {
+        if more && let Some(way) = self.machine_way() {
             let ask = Happening::Replay {
                 machine,
                 life,

@@ -253,6 +253,10 @@ impl World {
         let found = self.checks.outcomes(&self.seen);
         found.into_iter().for_each(|what| self.violation(what));
         self.check_vend_step();
+        if self.plan.has_visitors {
+            self.visitors_hear(&done.applied.receipts);
+            self.check_visitors();
+        }
     }
 
     /// Writes what the pipeline gave to the disk.

@@ -9,7 +9,7 @@ use dctrl_proto::protocol_version::NEWEST;
 use dctrl_proto::v1::product::Price;
 use dctrl_proto::v1::{
     Copayer, DepthRule, FiatPrice, Genesis, Machine, MachineId, Member, MemberId, MemberStatus,
-    MoneyPolicy, Node, PayoutRules, PayoutTier, Policy, Product, Sats, Slot,
+    MoneyPolicy, Node, PayoutRules, PayoutTier, Policy, Product, Sats, SiteOwner, Slot,
 };
 
 use super::parties::Party;
@@ -43,6 +43,10 @@ const ZERO_CONF_WAIT_MS: u32 = 2_000;
 pub(super) const CAPACITY: u32 = 40;
 /// The slots of each machine: name, product and line.
 pub(super) const SLOTS: [(&str, &str, u32); 2] = [("A1", "can", 1), ("A2", "bar", 2)];
+/// The site of the door and the tool.
+pub(super) const CLUB: &str = "club";
+/// A machine is silent after this time without a heartbeat.
+pub(super) const HEARTBEAT_MS_MAX: u32 = 120_000;
 /// The currency in which bars are priced.
 pub(super) const CURRENCY: &str = "EUR";
 
@@ -103,7 +107,11 @@ impl Founding {
         members.extend(copayers.iter().enumerate().map(copayer));
         let buyer = |(number, party): (usize, &Party)| member(&buyer_id(number), party, "member");
         members.extend(buyers.iter().enumerate().map(buyer));
-        let machines = 0..plan.machines;
+        let club = SiteOwner {
+            site_id: CLUB.into(),
+            operator_id: "operator".into(),
+            machine_ids: Vec::new(),
+        };
         let genesis = Genesis {
             pinned_headers: Vec::new(),
             name: "sim".to_owned(),
@@ -112,15 +120,15 @@ impl Founding {
             descriptor: wallet(THRESHOLD, COPAYERS).descriptor.clone(),
             nodes: nodes.iter().enumerate().map(node).collect(),
             members,
-            machines: machines.clone().map(machine).collect(),
+            machines: (0..plan.agents()).map(|it| machine(plan, it)).collect(),
             products: products(),
-            slots: machines.flat_map(slots).collect(),
+            slots: (0..plan.machines).flat_map(slots).collect(),
             policy: Some(policy(plan)),
             created_at_ms: clock::right(0).as_millis(),
             consensus: None,
             payouts: Some(payout_rules()),
             rules: NEWEST,
-            sites: Vec::new(),
+            sites: Vec::from_iter(plan.has_visitors.then_some(club)),
         };
         let cluster = cluster_id(&genesis);
         let mut setting = Setting::new(plan.nodes, rules.of(run), real);
@@ -178,10 +186,15 @@ fn member(id: &str, party: &Party, role: &str) -> Member {
     }
 }
 
-fn machine(number: usize) -> Machine {
+fn machine(plan: &Plan, number: usize) -> Machine {
+    let site = if number < plan.machines {
+        "the hall"
+    } else {
+        CLUB
+    };
     Machine {
         id: machine_id(number),
-        site: "the hall".into(),
+        site: site.into(),
         key: Party::new(machine_seed(number), false).key.to_vec(),
         curve_key: seed(0x6d, number).to_vec(),
         enabled: true,
@@ -228,7 +241,7 @@ fn policy(plan: &Plan) -> Policy {
     Policy {
         quote_ms: plan.quote_ms,
         order_ms: 20_000,
-        heartbeat_ms_max: 120_000,
+        heartbeat_ms_max: HEARTBEAT_MS_MAX,
         price_age_ms_max: 300_000,
         price_spread_bps: 100,
         zero_conf_sats_max: Sats(CHEAP_SATS),

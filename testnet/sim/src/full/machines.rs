@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use dctrl_agent::machine::{Effect, Input, Pulse, Sending, Stage};
-use dctrl_proto::v1::SignedAction;
+use dctrl_proto::v1::{ActionBody, SignedAction};
 
 use super::agent::Agent;
 use super::physics::{Motion, Trouble};
@@ -27,7 +27,7 @@ const DEAD_MAX: u64 = 3 * SECOND;
 
 impl World {
     pub(super) fn start_agent(&mut self, machine: usize, reboot: bool) {
-        if self.agents[machine].is_up() {
+        if self.agents[machine].is_up() || self.is_agent_away(machine) {
             return;
         }
         let (now, nodes) = (self.now, self.voters().len());
@@ -145,6 +145,7 @@ impl World {
                 if order && self.dies(machine, "agent.order_received") {
                     return;
                 }
+                self.obey(machine, &frame);
                 self.input(machine, Input::Frame(Box::new(frame)));
                 continue;
             }
@@ -161,7 +162,7 @@ impl World {
 
     /// Steps the state machine and performs what it says, and what that leads
     /// to.
-    fn input(&mut self, machine: usize, input: Input) {
+    pub(super) fn input(&mut self, machine: usize, input: Input) {
         let life = self.agents[machine].life;
         let mut inputs = VecDeque::from([input]);
         while let Some(input) = inputs.pop_front() {
@@ -172,6 +173,16 @@ impl World {
                     return;
                 }
             }
+        }
+    }
+
+    /// The agent says that it is about to stop.
+    pub(super) fn say_goodbye(&mut self, machine: usize) {
+        let agent = &mut self.agents[machine];
+        let now = agent.clock(self.now);
+        let effects = agent.machine.as_mut().map(|it| it.stop(now));
+        for effect in effects.unwrap_or_default() {
+            self.perform_agent(machine, effect, &mut VecDeque::new());
         }
     }
 
@@ -244,11 +255,16 @@ impl World {
             .given(&id, pulse.incarnation, pulse.sequence);
         self.check(given);
         let trouble = if self.stormy() { self.plan.trouble } else { 0 };
-        let motion = if self.blow_step().is_some_and(|step| step.jams) {
+        let jams = self.is_jammed(&id, &pulse.slot);
+        let mut motion = if jams || self.blow_step().is_some_and(|step| step.jams) {
             Motion::jam()
         } else {
             Motion::of(&mut self.chance, trouble)
         };
+        motion.seen |= self.plan.planted == Some(Planted::IgnoreSensor);
+        if self.plan.has_visitors {
+            self.turn_for_visitor(machine, pulse, jams);
+        }
         match motion.trouble {
             Trouble::None => {}
             Trouble::Jam => self.seen.hit("jams"),
@@ -274,6 +290,18 @@ impl World {
         let end = Agent::end(motion.seen);
         let over = Happening::PulseOver { machine, life, end };
         self.agenda.plan(self.now + motion.takes, over);
+    }
+
+    fn turn_for_visitor(&mut self, machine: usize, pulse: &Pulse, jams: bool) {
+        let order = (&*self.agents[machine].id, pulse.incarnation, pulse.sequence);
+        let mut vends = self.checks.books.vends.values();
+        let vend = vends.find(|it| (it.machine_id.as_str(), it.incarnation, it.sequence) == order);
+        let vend_id = vend.map(|it| it.id.clone()).unwrap_or_default();
+        self.moves_for(|_, (_, id)| *id == vend_id);
+        self.queue_moves(machine);
+        if jams {
+            self.note_jam(machine);
+        }
     }
 
     pub(super) fn pulse_over(
@@ -349,8 +377,12 @@ impl World {
             self.seen.hit("already_applied");
         } else {
             self.actions += 1;
-            let bytes = bytes::Bytes::from(action.encode_to_vec());
-            self.put_into_pool(seat, bytes);
+            let name = ActionBody::decode(&*action.body).unwrap_or_default().name;
+            let bytes = match self.plan.planted {
+                Some(Planted::NoStamp) => action.encode_to_vec(),
+                _ => action.stamped(&name, self.nodes[seat].now_ms(self.now)),
+            };
+            self.put_into_pool(seat, bytes.into());
         }
         Ok(admitted)
     }

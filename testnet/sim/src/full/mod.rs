@@ -4,8 +4,8 @@
 //! with its payments, and the people around all that.
 //!
 //! Data flow: `plan` (generated from the seed) → `world` (time and events) → `drive` and `node`
-//! (pipelines, ledgers, stores), `bus`, `machines` and `agent`, `market`, `notify`, `people` →
-//! `checks` (what must hold) → [`FullReport`] → [`FullCampaign`].
+//! (pipelines, ledgers, stores), `bus`, `machines` and `agent`, `market`, `notify`, `people`,
+//! `club`, `visits` and `outages` → `checks` (what must hold) → [`FullReport`] → [`FullCampaign`].
 //!
 //! These parts are the real code: consensus, the node's pipeline, ledger (guard, execution, audit),
 //! agent (decisions, journal bytes, names of crash points), the chain notifier's sight, the
@@ -24,6 +24,7 @@ mod broadcaster;
 mod bus;
 mod campaign;
 mod checks;
+mod club;
 mod copayers;
 mod disaster;
 mod drive;
@@ -38,6 +39,7 @@ mod market;
 mod node;
 mod notifier;
 mod notify;
+mod outages;
 mod parties;
 mod people;
 mod physics;
@@ -48,6 +50,7 @@ mod report;
 mod script;
 mod seen;
 mod settle;
+mod visits;
 mod world;
 
 pub use campaign::{FullCampaign, FullTotal};
@@ -63,6 +66,8 @@ use crate::rules::Rules;
 
 /// Seeds in which a planted error is looked for.
 const PLANTED_SEEDS: u64 = 12;
+/// One seed of so many has visitors who wait and leave, in place of a storm.
+const VISITORS_EVERY: u64 = 5;
 
 /// Runs one seed of the whole world with this many nodes, 1 to 16.
 ///
@@ -71,13 +76,20 @@ const PLANTED_SEEDS: u64 = 12;
 #[must_use]
 pub fn simulate_full(seed: u64, nodes: usize, size: Size, rules: Rules) -> FullReport {
     assert!((1..=16).contains(&nodes), "1 to 16 nodes are simulated");
-    run(Plan::of(seed, nodes, size), seed, rules)
+    let plan = if size == Size::Usual && seed % VISITORS_EVERY == VISITORS_EVERY - 1 {
+        Plan::with_visitors(seed, nodes)
+    } else {
+        Plan::of(seed, nodes, size)
+    };
+    run(plan, seed, rules)
 }
 
 /// Simulates a site with a planted error that must be found, and other faults too if `stormy`.
 #[must_use]
 pub fn simulate_planted(seed: u64, stormy: bool, planted: Planted) -> FullReport {
-    let mut plan = if stormy {
+    let mut plan = if planted.needs_visitors() {
+        Plan::with_visitors(seed, 4)
+    } else if stormy {
         Plan::of(seed, 4, Size::Usual)
     } else {
         Plan::calm(seed, 4)

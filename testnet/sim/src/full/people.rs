@@ -4,7 +4,7 @@ use dctrl_bitcoin::Hash;
 use dctrl_ledger::query;
 use dctrl_proto::action::{Payload, action_id};
 use dctrl_proto::v1::{
-    MachineReset, Member, MemberId, MemberSet, MemberStatus, SignedAction, SlotRestock, VendQuote,
+    MachineReset, Member, MemberId, MemberSet, MemberStatus, SignedAction, SlotVisit, VendQuote,
     VendResolve, VendState,
 };
 
@@ -246,18 +246,27 @@ impl World {
         if self.stormy() {
             self.suspend();
         }
+        if self.plan.has_visitors {
+            self.watch_machines();
+            self.check_visitors();
+        }
     }
 
     fn restock(&mut self) {
         let staff = self.founding.staff.clone();
-        for slot in self.checks.books.low_slots() {
-            let restock = SlotRestock {
+        for slot in self.checks.books.slots_to_visit() {
+            if self.is_jammed(&slot.machine_id, &slot.slot) {
+                continue;
+            }
+            let visit = SlotVisit {
+                expected: Some(slot.stock + slot.held),
+                counted: Some(slot.stock + slot.held),
+                added: slot.capacity - slot.stock - slot.held,
                 machine_id: slot.machine_id,
                 slot: slot.slot,
-                added: slot.capacity - slot.stock - slot.held,
-                ..SlotRestock::default()
+                ..SlotVisit::default()
             };
-            if self.hand_in(&staff, &restock) {
+            if self.hand_in(&staff, &visit) {
                 self.seen.hit("restocked");
             }
         }

@@ -4,6 +4,7 @@
 use super::disaster::OUTAGE_MAX;
 use super::grid::Blow;
 use super::liars::Mouth;
+use super::outages::Outage;
 use super::points::PAYOUT_POINTS;
 use crate::prng::Prng;
 use crate::scenario::{Cast, Failures, Links, MILLISECOND, SECOND, pick};
@@ -16,6 +17,8 @@ const PAYOUTS_CHANCE: u64 = 400;
 const DROP_DEPTH_MAX: u32 = 2;
 /// How many of the other runs lose every server twice, in thousandths.
 const DISASTER_CHANCE: u64 = 400;
+
+const VISITORS_UNTIL: u64 = 400 * SECOND;
 
 /// The size of a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -60,6 +63,18 @@ pub enum Planted {
     MutePayouts,
     /// A recovery does not skip the addresses that the lost blocks gave out.
     ReuseAddresses,
+    /// Nodes do not note when they have received an action.
+    NoStamp,
+    /// Doors and tools carry out an order of any age.
+    ObeyOldOrders,
+    /// Machines report a product as dispensed, whatever their sensor says.
+    IgnoreSensor,
+    /// An agent stops without saying so.
+    NoGoodbye,
+    /// The ledger does not count a slot's failures.
+    ForgetJams,
+    /// No node reports an incident.
+    MuteAlerts,
 }
 
 /// A process is killed at a crash point, once.
@@ -115,13 +130,16 @@ pub(super) struct Plan {
     pub(super) payouts: usize,
     /// Whether one copayer of three cheats.
     pub(super) cheats: bool,
+    /// A door and a tool follow the machines, and people come to all of them and leave again.
+    pub(super) has_visitors: bool,
+    pub(super) outages: Vec<Outage>,
     pub(super) planted: Option<Planted>,
 }
 
 impl Planted {
     /// Each error, whether it needs a storm to show, and words of the
     /// violation that it must lead to.
-    pub const ALL: [(Self, bool, &'static str); 14] = [
+    pub const ALL: [(Self, bool, &'static str); 20] = [
         (Self::PulseAgain, true, "was pulsed 2 times"),
         (Self::CreditTwice, false, "all accounts come to"),
         (Self::LoseUnit, false, "stock is not conserved"),
@@ -136,7 +154,27 @@ impl Planted {
         (Self::PayUnwanted, false, "was never wanted"),
         (Self::MutePayouts, false, "not settled"),
         (Self::ReuseAddresses, true, "given out before the recovery"),
+        (Self::NoStamp, false, "somebody who has left"),
+        (Self::ObeyOldOrders, false, "somebody who has left"),
+        (Self::IgnoreSensor, false, "neither the goods nor the money"),
+        (Self::NoGoodbye, false, "the status said that it works"),
+        (Self::ForgetJams, false, "slot/A1 of"),
+        (Self::MuteAlerts, false, "is no incident"),
     ];
+
+    /// Whether it shows only to people who wait and leave.
+    pub(super) fn needs_visitors(self) -> bool {
+        use Planted::{ForgetJams, IgnoreSensor, MuteAlerts, NoGoodbye, NoStamp, ObeyOldOrders};
+        [
+            NoStamp,
+            ObeyOldOrders,
+            IgnoreSensor,
+            NoGoodbye,
+            ForgetJams,
+            MuteAlerts,
+        ]
+        .contains(&self)
+    }
 
     /// Payouts that a run must have for it to show.
     fn payouts(self) -> usize {
@@ -236,6 +274,8 @@ impl Plan {
             confirmations: 1,
             payouts: 0,
             cheats: false,
+            has_visitors: false,
+            outages: Vec::new(),
             planted: None,
             links,
             cast,
@@ -284,6 +324,30 @@ impl Plan {
         }
         plan.strikes.push(strike);
         plan
+    }
+
+    /// Visitors come for some minutes, while the quorum, agents and slots are away now and then.
+    pub(super) fn with_visitors(seed: u64, nodes: usize) -> Self {
+        let mut plan = Self::of(seed, nodes, Size::One);
+        (plan.size, plan.has_visitors) = (Size::Usual, true);
+        (plan.machines, plan.buyers, plan.purchases) = (2, 4, 0);
+        (plan.busy_until, plan.heal_at) = (VISITORS_UNTIL, VISITORS_UNTIL);
+        plan.block_every = 200 * SECOND;
+        plan.outages = Outage::all(&plan, &mut Prng::new(seed ^ 0x07a6e));
+        plan
+    }
+
+    /// The agents of the machines that sell, and of the door and the tool.
+    pub(super) fn agents(&self) -> usize {
+        self.machines + if self.has_visitors { 2 } else { 0 }
+    }
+
+    pub(super) fn door(&self) -> usize {
+        self.machines
+    }
+
+    pub(super) fn workshop(&self) -> usize {
+        self.machines + 1
     }
 
     /// A few machines and purchases, and nothing goes wrong.

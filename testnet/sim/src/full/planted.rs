@@ -17,6 +17,7 @@ pub(super) fn spoil(planted: Planted, applied: &mut Applied) {
         Planted::LoseUnit => change::<Slot>(changes, b"slot/", |slot| {
             slot.stock = slot.stock.saturating_sub(1);
         }),
+        Planted::ForgetJams => change::<Slot>(changes, b"slot/", |slot| slot.failures = 0),
         Planted::MisbookPayout => change::<Payout>(changes, b"payout/", |payout| {
             payout.reserved_fee_sats += Sats(u64::from(payout.settled));
         }),

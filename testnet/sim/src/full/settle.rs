@@ -17,8 +17,7 @@ use crate::scenario::SECOND;
 
 /// Steps of one run at most: the bound of the simulator's own loop.
 const STEPS_MAX: u64 = 20_000_000;
-/// How long everything may take to come right after the healing: a vend whose
-/// machine is not free waits for ten minutes.
+/// How long everything may take to come right after the healing.
 const TIMEOUT: u64 = 15 * 60 * SECOND;
 /// Steps between two checks of all that waits.
 const POLL_EVERY: u64 = 512;
@@ -85,6 +84,11 @@ impl World {
         bought.clone().all(|one| one.step == Step::Done)
             && self.is_past_blow(DEEP)
             && self.checks.books.open_vends().next().is_none()
+            && self
+                .visits
+                .iter()
+                .all(|it| self.now > it.leaves_at + 5 * SECOND)
+            && (!self.plan.has_visitors || self.checks.books.open_incidents().next().is_none())
             && self.copayers_are_done()
             && self.sound().all(|node| self.is_level(node))
             && self.receipts_are_confirmed()
@@ -192,7 +196,8 @@ impl World {
         let money = self.payments_are_known();
         let lines = open.into_iter().chain(payouts).chain(nodes).chain(agents);
         let lines: String = lines.collect();
-        format!("{waiting} purchases go on, {money:?}{lines}")
+        let incidents = Vec::from_iter(self.checks.books.open_incidents());
+        format!("{waiting} purchases go on, {money:?}, {incidents:?}{lines}")
     }
 
     /// What is wrong once all has come to rest.

@@ -11,6 +11,7 @@ use dctrl_proto::v1::{BusFrame, SignedAction};
 
 use super::agent::Agent;
 use super::checks::Checks;
+use super::club::Club;
 use super::copayers::Copayers;
 use super::founding::Founding;
 use super::grid::Struck;
@@ -20,6 +21,7 @@ use super::node::Node;
 use super::parties::Verifier;
 use super::plan::{Plan, Planted};
 use super::seen::Seen;
+use super::visits::{Visit, Wish};
 use crate::agenda::Agenda;
 use crate::disk::Fate;
 use crate::marks::Marks;
@@ -28,6 +30,7 @@ use crate::people::Seat;
 use crate::prng::Prng;
 use crate::process::{Around, CrashPoints, Habits, Library, Store};
 use crate::rules::Rules;
+use crate::scenario::SECOND;
 use crate::trace::Trace;
 
 /// All that can happen.
@@ -116,6 +119,16 @@ pub(super) enum Happening {
     Buy {
         purchase: usize,
     },
+    SetUpClub,
+    Visit {
+        wish: Wish,
+        machine: usize,
+        buyer: usize,
+    },
+    /// It begins or ends.
+    Outage {
+        outage: usize,
+    },
     /// Staff and operator look around.
     Rounds,
     /// Copayers look at what is to be paid.
@@ -142,6 +155,8 @@ pub(super) struct World {
     pub(super) agents: Vec<Agent>,
     pub(super) market: Market,
     pub(super) copayers: Copayers,
+    pub(super) club: Club,
+    pub(super) visits: Vec<Visit>,
     pub(super) checks: Checks,
     /// The takeovers and restores so far.
     pub(super) recoveries: Vec<RosterStep>,
@@ -175,10 +190,8 @@ impl World {
                 violations.extend(refusals.iter().map(ToString::to_string));
                 Default::default()
             });
-        let strikes = plan.strikes.iter();
-        let crash_points = Rc::new(CrashPoints::new(
-            strikes.map(|strike| (strike.point, strike.passing)),
-        ));
+        let strikes = plan.strikes.iter().map(|it| (it.point, it.passing));
+        let crash_points = Rc::new(CrashPoints::new(strikes));
         // Half of the runs are as with long batches, which hold nobody up.
         let habits = Habits {
             holds: chance.chance(500),
@@ -195,8 +208,8 @@ impl World {
                 Node::new(seat, around)
             })
             .collect();
-        let agents = (0..plan.machines)
-            .map(|machine| Agent::new(&founding, machine, &mut chance))
+        let agents = (0..plan.agents())
+            .map(|machine| Agent::new(&plan, &founding, machine, &mut chance))
             .collect();
         let again_every = chance.between(3, 40);
         let mut world = Self {
@@ -208,6 +221,8 @@ impl World {
             network: Network::new(plan.nodes),
             market: Market::new(&plan, &mut chance),
             copayers: Copayers::new(&plan),
+            club: Club::default(),
+            visits: Vec::new(),
             checks: Checks::new(&founded, plan.nodes),
             verifier,
             founding,
@@ -269,13 +284,18 @@ impl World {
         for seat in 0..self.plan.nodes {
             self.start_node(seat);
         }
-        for machine in 0..self.plan.machines {
+        for machine in 0..self.plan.agents() {
             let at = self.chance.below(200_000_000);
             let reboot = true;
             self.agenda
                 .plan(at, Happening::StartAgent { machine, reboot });
         }
         self.open_market();
+        if self.plan.has_visitors {
+            self.agenda.plan(3 * SECOND, Happening::SetUpClub);
+            self.plan_visitors();
+            self.plan_outages();
+        }
     }
 
     pub(super) fn happen(&mut self, happening: Happening) {
@@ -310,15 +330,7 @@ impl World {
                 frames,
                 covered,
                 more,
-            } => {
-                if self.agents[machine].life == life {
-                    self.agents[machine].ears.covers(seat, covered, !more);
-                    self.frames_come(machine, life, &frames);
-                    if more {
-                        self.ask_on(machine, seat, covered);
-                    }
-                }
-            }
+            } => self.replayed((machine, life), seat, &frames, covered, more),
             Happening::Handed {
                 machine,
                 seat,
@@ -331,6 +343,13 @@ impl World {
             Happening::Mine => self.mine(),
             Happening::Reorganise { depth, drop } => self.reorganise(depth, drop),
             Happening::Buy { purchase } => self.buy(purchase),
+            Happening::SetUpClub => self.set_up_club(),
+            Happening::Visit {
+                wish,
+                machine,
+                buyer,
+            } => self.visit(wish, machine, buyer),
+            Happening::Outage { outage } => self.turn_outage(outage),
             Happening::Rounds => self.rounds(),
             Happening::Copayers => self.poll_copayers(),
             Happening::LoseServers => self.lose_servers(),

@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_ledger::{ChangeSet, StateRead};
 use dctrl_proto::v1::{
-    Account, Machine, MachineId, Member, MemberStatus, Payment, PaymentState, Payout, PayoutKind,
-    PayoutState, Sats, Slot, Vend, VendState,
+    Account, Condition, Machine, MachineId, Member, MemberStatus, Payment, PaymentState, Payout,
+    PayoutKind, PayoutState, Sats, Slot, Vend, VendState,
 };
 use prost::Message;
 
@@ -28,6 +28,7 @@ pub(in crate::full) struct Books {
     pub(in crate::full) payouts: BTreeMap<String, Payout>,
     slots: BTreeMap<Vec<u8>, Slot>,
     machines: BTreeMap<String, Machine>,
+    conditions: BTreeMap<String, Condition>,
     /// Sums of all booked payments, by where they stand.
     in_chain: i64,
     waiting: i64,
@@ -163,6 +164,10 @@ impl Books {
             } else if key.starts_with(b"machine/") {
                 if let Some(machine) = value.map(decode::<Machine>) {
                     self.machines.insert(machine.id.to_string(), machine);
+                }
+            } else if key.starts_with(b"condition/") {
+                if let Some(it) = value.map(decode::<Condition>) {
+                    self.conditions.insert(it.machine_id.to_string(), it);
                 }
             } else if key.starts_with(b"member/")
                 && let Some(member) = value.map(decode::<Member>)
@@ -305,10 +310,23 @@ impl Books {
         std::mem::take(&mut self.dispensed)
     }
 
-    /// Slots that staff would fill up.
-    pub(in crate::full) fn low_slots(&self) -> Vec<Slot> {
-        let low = self.slots.values().filter(|slot| slot.stock < LOW_STOCK);
-        low.cloned().collect()
+    /// Slots that staff would fill up or clear.
+    pub(in crate::full) fn slots_to_visit(&self) -> Vec<Slot> {
+        let is_due = |slot: &&Slot| slot.stock < LOW_STOCK || slot.is_jammed();
+        self.slots.values().filter(is_due).cloned().collect()
+    }
+
+    pub(in crate::full) fn tab(&self, member_id: &str) -> i64 {
+        let name = format!("liability:tab:{member_id}");
+        -self.accounts.get(name.as_bytes()).copied().unwrap_or(0)
+    }
+
+    /// The machine and the id of each incident that people have been told of, but not of its end.
+    pub(in crate::full) fn open_incidents(&self) -> impl Iterator<Item = (&String, &String)> {
+        self.conditions.iter().flat_map(|(machine_id, condition)| {
+            let open = condition.incidents.iter().filter(|it| it.ended_ms == 0);
+            open.map(move |it| (machine_id, &it.id))
+        })
     }
 
     /// Machines that must be reset before they sell again.
@@ -332,9 +350,9 @@ impl Books {
         self.payments.values()
     }
 
-    /// Vends that have not come to an end.
+    /// Vends that have not come to an end, except those whose buyers have hours to call them.
     pub(in crate::full) fn open_vends(&self) -> impl Iterator<Item = &Vend> {
-        let open = |vend: &&Vend| !is_settled(vend.state());
+        let open = |vend: &&Vend| !is_settled(vend.state()) && !vend.awaits_call;
         self.vends.values().filter(open)
     }
 }

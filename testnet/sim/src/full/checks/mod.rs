@@ -10,13 +10,15 @@
 //! - I11: all comes right behind the healing (the end);
 //! - I12: the log leads to the state, and the ledger's own audit holds (the end);
 //! - I13: money and stock are conserved after every block (`books`), and the
-//!   ledger believes of payments what the chain holds (the end).
-//!
+//!   ledger believes of payments what the chain holds (the end);
+//! - what people who wait at a machine, door or tool can rely on (`visitors`).
+
 mod agreement;
 mod books;
 mod bounds;
 mod pulses;
 mod spends;
+mod visitors;
 
 use std::collections::{BTreeMap, VecDeque};
 
