@@ -354,6 +354,10 @@ impl Machine {
         }
         self.floor_ms = self.floor_ms.max(frame.body.time_ms);
         self.beat.unanswered_since_ms = None;
+        // The first heartbeat may have been lost, and without its answer no order can be judged.
+        if self.time.is_none() && !matches!(frame.body.event, Some(Event::Beacon(_))) {
+            self.beat.now();
+        }
         match frame.body.event {
             Some(Event::Order(order)) => {
                 let held = OrderInHand {

@@ -73,6 +73,22 @@ fn an_agent_that_stops_says_so_at_once_and_starts_nothing_more() {
 }
 
 #[test]
+fn an_agent_that_hears_frames_but_has_no_time_asks_for_it_again() {
+    let mut bench = Bench::new(Durable::default());
+    bench.input(Input::Ready(Ok(())));
+    bench.input(Input::CaughtUp(Position::end_of(1)));
+    bench.pass(1_000);
+    bench.event("door", Event::Door(DoorOrder::default()));
+    bench.sent.clear();
+    bench.pass(1_000);
+    assert!(
+        bench
+            .last::<MachineHeartbeat>("machine.heartbeat")
+            .is_some()
+    );
+}
+
+#[test]
 fn nodes_that_order_no_heartbeat_count_as_none() {
     let mut bench = Bench::ready();
     bench.pass(1_000);

@@ -109,6 +109,16 @@ impl World {
         Ok(())
     }
 
+    /// The loss of the quorum that holds up what a machine says at this time.
+    fn halt_at(&self, time: u64) -> Option<&Outage> {
+        let mut halts = self
+            .plan
+            .outages
+            .iter()
+            .filter(|it| it.away == Away::Quorum);
+        halts.find(|it| (it.from - NEWS..it.until + RECOVERY).contains(&time))
+    }
+
     /// When the status has to show that a machine's agent is gone, although it has not said so.
     fn is_missed_at(&self, machine: usize, since: u64) -> u64 {
         let vends = self.visits.iter().filter(|it| it.machine == machine);
@@ -122,21 +132,20 @@ impl World {
             let ordered = when(vend.ordered_at_ms()?);
             (ordered + SKEW > since).then_some(ordered + wait)
         });
-        unfinished.fold(since + SILENT, u64::min)
+        // A heartbeat that has waited for the quorum counts from its return.
+        let heard = self.halt_at(since).map_or(since, |it| it.until + RECOVERY);
+        unfinished.fold(heard + SILENT, u64::min)
     }
 
     /// Whether an outage has begun too recently for the status to show it, or has hit the visit itself.
     fn excuses(&self, outage: &Outage, visit: &Visit) -> bool {
-        let is_unheard = |it: &Outage| {
-            it.away == Away::Quorum && (it.from - NEWS..it.until + RECOVERY).contains(&outage.from)
-        };
         let shown_at = match outage.away {
             // The node says that by itself, in a part that is not simulated.
             Away::Quorum => u64::MAX,
             Away::Stopped(it) | Away::Killed(it) | Away::Jammed(it) if it != visit.machine => {
                 return false;
             }
-            Away::Stopped(_) if !self.plan.outages.iter().any(is_unheard) => outage.from + NEWS,
+            Away::Stopped(_) if self.halt_at(outage.from).is_none() => outage.from + NEWS,
             Away::Stopped(it) | Away::Killed(it) => self.is_missed_at(it, outage.from) + NEWS,
             Away::Jammed(_) => outage.failures.get(1).map_or(u64::MAX, |at| at + NEWS),
         };
