@@ -78,8 +78,8 @@ fn an_agent_that_hears_frames_but_has_no_time_asks_for_it_again() {
     bench.input(Input::Ready(Ok(())));
     bench.input(Input::CaughtUp(Position::end_of(1)));
     bench.pass(1_000);
-    bench.event("door", Event::Door(DoorOrder::default()));
     bench.sent.clear();
+    bench.event("door", Event::Door(DoorOrder::default()));
     bench.pass(1_000);
     assert!(
         bench
