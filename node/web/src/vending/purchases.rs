@@ -136,15 +136,14 @@ async fn page(user: CurrentUser, Path(id): Path<String>) -> Result<Response, Err
         || cash::price(&one),
         |it| money::amount(&it.currency, it.amount.cast_signed()),
     );
-    let stage = user.site().current_policy().await?.stage(&one);
+    let mut stage = user.site().current_policy().await?.stage(&one);
+    note_outage(&mut stage, &one, &machine.not_sellable);
     let is_fresh = now_ms() < time_ms(&one) + TAKE_MS;
     let facts = [
         (t!("common-product"), name.clone()),
         (t!("common-price"), price),
         (t!("machines-machine"), names::machine(&machine)),
     ];
-    let is_stuck =
-        !machine.not_sellable.is_empty() && (one.awaits_call || stage.step == Step::Coming);
     let site_id = machine.machine.unwrap_or_default().site;
     let (title, stage) = match stage.step {
         Step::Take if is_fresh => (
@@ -163,11 +162,6 @@ async fn page(user: CurrentUser, Path(id): Path<String>) -> Result<Response, Err
                 ..stage
             },
         ),
-        _ if is_stuck => {
-            let why = dctrl_ui::text::recorded(&machine.not_sellable);
-            let sentence = format!("{} {why}", t!("vend-paid-but-stuck"));
-            (name.clone(), Stage { sentence, ..stage })
-        }
         _ => (name.clone(), stage),
     };
     let main = html! {
@@ -184,6 +178,14 @@ async fn page(user: CurrentUser, Path(id): Path<String>) -> Result<Response, Err
         @if stage.step == Step::Take { (receipt::section(&user, &site_id, time_ms(&one), &one.id, &facts).await?) }
     };
     Ok(user.page(&title, &main))
+}
+
+/// Says why a paid product cannot come out now, if its machine does not work.
+fn note_outage(stage: &mut Stage, vend: &Vend, why: &str) {
+    if !why.is_empty() && (vend.awaits_call || stage.step == Step::Coming) {
+        let why = dctrl_ui::text::recorded(why);
+        stage.sentence = format!("{} {why}", t!("vend-paid-but-stuck"));
+    }
 }
 
 fn collect(id: &str) -> Markup {
