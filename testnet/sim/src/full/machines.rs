@@ -186,6 +186,14 @@ impl World {
         }
     }
 
+    /// A heartbeat that says something new has to be submitted, even if its machine has a lease.
+    fn is_sign_enough(&self, sending: &Sending) -> bool {
+        sending.sign_of_life.as_ref().is_some_and(|beat| {
+            let unready = self.checks.books.unready_machines();
+            beat.ready == unready.iter().all(|(id, _)| **id != *beat.machine_id)
+        })
+    }
+
     fn perform_agent(&mut self, machine: usize, effect: Effect, inputs: &mut VecDeque<Input>) {
         match effect {
             Effect::Append(record) => {
@@ -219,7 +227,7 @@ impl World {
                 self.dies(machine, &format!("agent.after_{kind}_sync"));
             }
             // These nodes never report a silent machine, so that every lease runs to its end.
-            Effect::Send(sending) if sending.sign_of_life.is_some() => {
+            Effect::Send(sending) if self.is_sign_enough(&sending) => {
                 self.seen.hit("signs_of_life")
             }
             Effect::Send(sending) => self.hand_in_from(machine, &sending),

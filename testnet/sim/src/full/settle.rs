@@ -92,7 +92,7 @@ impl World {
             && self.copayers_are_done()
             && self.sound().all(|node| self.is_level(node))
             && self.receipts_are_confirmed()
-            && (self.recoveries.is_empty() || self.checks.books.machines_are_ready())
+            && (self.recoveries.is_empty() || self.checks.books.unready_machines().is_empty())
             && self.payments_are_known().is_ok()
     }
 
@@ -197,7 +197,10 @@ impl World {
         let lines = open.into_iter().chain(payouts).chain(nodes).chain(agents);
         let lines: String = lines.collect();
         let incidents = Vec::from_iter(self.checks.books.open_incidents());
-        format!("{waiting} purchases go on, {money:?}, {incidents:?}{lines}")
+        let unready = self.checks.books.unready_machines();
+        format!(
+            "{waiting} purchases go on, {money:?}, {incidents:?}, not ready: {unready:?}{lines}"
+        )
     }
 
     /// What is wrong once all has come to rest.

@@ -84,8 +84,10 @@ impl Books {
         self.lost_addresses.extend(lost.map(|it| it.address));
     }
 
-    pub(in crate::full) fn machines_are_ready(&self) -> bool {
-        self.machines.values().all(|it| it.ready)
+    /// The id of each machine that is not ready, and why.
+    pub(in crate::full) fn unready_machines(&self) -> Vec<(&String, &String)> {
+        let unready = self.machines.iter().filter(|(_, it)| !it.ready);
+        unready.map(|(id, it)| (id, &it.detail)).collect()
     }
 
     /// A block is final: what it changed is taken in, and all is compared.
