@@ -7,7 +7,11 @@ use crate::emit::{Busy, Decision, Front};
 use crate::event::{Event, EventHeader, ParentRef, PayloadDigest};
 use crate::id::{Digest, NodeIndex, Timestamp};
 use crate::interface::{Output, RefusalReason};
+use crate::ordering::{OrderRule, Profile};
 use crate::record::Entry;
+
+/// How many layers beyond its last work a node completes, so that a liar's empty events keep nobody busy.
+const COMPLETED_LAYERS_MAX: u64 = 4;
 
 impl Core {
     /// Says which digest this node's events have. Unless it is [`PayloadDigest::OfLeaves`], such events
@@ -38,6 +42,7 @@ impl Core {
         let payload = !sealed && !self.epoch.order.payload().is_empty();
         let uncertified = self.finality.is_uncertified();
         if !pool && !payload && !uncertified {
+            self.complete_layer(me);
             return None;
         }
         let front = Front::of(&self.epoch.dag, me, self.epoch.forkers);
@@ -57,11 +62,30 @@ impl Core {
                 // Who insists says nothing about who is in time.
                 let in_time = front.in_time().filter(|_| pool || unordered);
                 self.epoch.emit.created(self.now, in_time.as_deref());
+                self.epoch.completes_until = front.next_layer() + COMPLETED_LAYERS_MAX;
                 self.create(me, &front, sealed);
                 None
             }
             Decision::WaitUntil(time) => Some(time),
             Decision::Rest => None,
+        }
+    }
+
+    /// Before it rests, a node joins a layer or round that others have begun. Direct order dates a block by
+    /// its judges, so a half-filled one would give its old time to the first request after a quiet period.
+    fn complete_layer(&mut self, me: NodeIndex) {
+        if self.config.ordering.order != OrderRule::Direct {
+            return;
+        }
+        let front = Front::of(&self.epoch.dag, me, self.epoch.forkers);
+        let round = |slot| self.epoch.election.round_of(&self.epoch.dag, slot);
+        let lags = match self.config.ordering.profile {
+            Profile::Layered => front.lags(),
+            Profile::Classic => front.own().map(round) < front.all().map(round).max(),
+        };
+        if lags && front.next_layer() < self.epoch.completes_until {
+            self.epoch.emit.created(self.now, None);
+            self.create(me, &front, true);
         }
     }
 

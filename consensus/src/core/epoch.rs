@@ -47,6 +47,8 @@ pub(super) struct Epoch {
     pub(super) orphans: Orphans,
     pub(super) repair: Repair,
     pub(super) emit: Emit,
+    /// The first layer that this node does not join without work to do.
+    pub(super) completes_until: u64,
     /// Creators proven to fork; their new events are no parents of ours.
     pub(super) forkers: NodeSet,
     /// The proofs for those who forked in this epoch.
@@ -99,6 +101,7 @@ impl Epoch {
             orphans: Orphans::new(members),
             repair: Repair::new(members),
             emit: Emit::new(config.pace, members),
+            completes_until: 0,
             forkers: NodeSet::default(),
             proofs: BTreeMap::new(),
             branches_brought: vec![vec![0; members]; members],

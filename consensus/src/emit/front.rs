@@ -53,6 +53,18 @@ impl Front {
         self.own
     }
 
+    /// The layer that an event made now would have.
+    pub(crate) fn next_layer(&self) -> u64 {
+        self.next_layer
+    }
+
+    /// Whether others have begun that layer, and this node has not.
+    pub(crate) fn lags(&self) -> bool {
+        let next = Some(self.next_layer);
+        let is_there = |node: NodeIndex| self.layers[node.position()] == next;
+        self.own_layer < next && self.others.iter().any(is_there)
+    }
+
     /// This node's last event and those of the others.
     pub(crate) fn all(&self) -> impl Iterator<Item = Slot> + '_ {
         self.own.iter().chain(&self.tips).copied()

@@ -1,11 +1,12 @@
-//! Claims about when nodes may rest in the presence of a forker, whose events nobody names
-//! any more: they reach whom the forker likes, and may decide there.
+//! Claims about when nodes may rest, above all in the presence of a forker, whose events nobody
+//! names any more: they reach whom the forker likes, and may decide there.
 
-use crate::common::{Federation, MILLISECOND, cluster, config, key, signer};
+use crate::common::{Federation, MILLISECOND, clock, cluster, config, key, signer};
 use bytes::Bytes;
+use dctrl_consensus::crypto::sha256;
 use dctrl_consensus::event::{Event, EventHeader, ForkProof};
 use dctrl_consensus::message::Message;
-use dctrl_consensus::{Config, Digest, Input, NodeIndex, Timestamp};
+use dctrl_consensus::{Config, Digest, Input, NodeIndex, OrderRule, Profile, Timestamp};
 
 const SECOND: u64 = 1_000 * MILLISECOND;
 /// The forker, and the node to which it sends nothing.
@@ -196,4 +197,29 @@ fn a_proof_that_got_lost_is_sent_again_to_whoever_does_not_know_it() {
         "{} messages in a minute",
         after - sent
     );
+}
+
+#[test]
+fn direct_order_does_not_backdate_a_request_after_a_quiet_period() {
+    for profile in [Profile::Layered, Profile::Classic] {
+        let mut config = with_shortcut();
+        (config.ordering.profile, config.ordering.order) = (profile, OrderRule::Direct);
+        // So nodes do not wait for each other, and stop in different layers.
+        config.pace.hold_max = MILLISECOND;
+        let mut federation = Federation::with(config, 4);
+        for turn in 0..40 {
+            federation.run(SECOND);
+            let asked = clock(federation.now);
+            federation.submit(turn % 4, &format!("pay {turn}"));
+            // Who is slow changes all the time, so the nodes come to rest in different places.
+            for chance in sha256(b"slow", &[&turn.to_be_bytes()]).0 {
+                federation.slow = (0..4).filter(|node| chance >> node & 1 == 1).collect();
+                federation.run(2 * MILLISECOND);
+            }
+            federation.run(SECOND);
+            let dated = federation.seen[0].blocks[turn].time;
+            assert!(dated >= asked, "{profile:?}, turn {turn}");
+        }
+        assert_quiet(&mut federation);
+    }
 }

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use dctrl_consensus::{ClusterId, Digest, OrderRule, Roster, RosterMember};
+use dctrl_consensus::{ClusterId, Digest, Roster, RosterMember};
 use dctrl_proto::genesis::{cluster_id, simulated_chain_genesis};
 use dctrl_proto::protocol_version::NEWEST;
 use dctrl_proto::v1::product::Price;
@@ -53,7 +53,6 @@ pub(super) const CURRENCY: &str = "EUR";
 /// Who founds the federation, and with what.
 pub(super) struct Founding {
     pub(super) setting: Setting,
-    pub(super) order: OrderRule,
     pub(super) genesis: Genesis,
     pub(super) cluster: [u8; 32],
     pub(super) nodes: Vec<Party>,
@@ -141,7 +140,6 @@ impl Founding {
                 Some(layers) => setting.sealing(layers),
                 None => setting,
             },
-            order: rules.of(run).order,
             genesis,
             cluster,
             nodes,

@@ -5,7 +5,6 @@
 //! - What the status promises works, except just after a failure.
 //! - Every lasting failure has become an incident.
 
-use dctrl_consensus::OrderRule;
 use dctrl_proto::v1::{Vend, VendState};
 
 use crate::clock;
@@ -158,10 +157,6 @@ impl World {
     }
 
     fn check_promises(&self) -> Result<(), String> {
-        // Direct order can backdate the first request after a quiet period, which then looks too old.
-        if self.founding.order == OrderRule::Direct {
-            return Ok(());
-        }
         let gone = self
             .visits
             .iter()
