@@ -95,14 +95,14 @@ fn protocol_version_alert(snapshot: &Snapshot<'_>, rules: u32) -> Option<String>
     let names = readiness.waits_for().join(", ");
     Some(match readiness.deadline_ms() {
         _ if names.is_empty() => {
-            format!("the federation is about to switch to protocol version {NEWEST}")
+            format!("The federation is about to switch to protocol version {NEWEST}")
         }
         None => format!(
-            "the federation switches to protocol version {NEWEST} as soon as the new release runs \
+            "The federation switches to protocol version {NEWEST} as soon as the new release runs \
              on {names}"
         ),
         Some(deadline_ms) => format!(
-            "the federation switches to protocol version {NEWEST} as soon as the new release runs \
+            "The federation switches to protocol version {NEWEST} as soon as the new release runs \
              on {names}, or else on {} at 00:00 UTC",
             Zone::default().day(deadline_ms)
         ),

@@ -110,9 +110,9 @@ mailer-server-has-sent-this = The server { $node } has sent this. You get one em
 
 ## Recorded: alerts about the node
 
-recorded-alert-upgrade-now = the federation is about to switch to protocol version { $version }
-recorded-alert-upgrade-waits = the federation switches to protocol version { $version } as soon as the new release runs on { $names }
-recorded-alert-upgrade-waits-until = the federation switches to protocol version { $version } as soon as the new release runs on { $names }, or else on { $day } at 00:00 UTC
+recorded-alert-upgrade-now = The federation is about to switch to protocol version { $version }
+recorded-alert-upgrade-waits = The federation switches to protocol version { $version } as soon as the new release runs on { $names }
+recorded-alert-upgrade-waits-until = The federation switches to protocol version { $version } as soon as the new release runs on { $names }, or else on { $day } at 00:00 UTC
 recorded-alert-rules-newer = the federation works by rules { $rules }, and this program knows only { $newest }: it takes no part and shows an old state until a newer program is installed
     .shown = the federation uses protocol version { $rules }, and this node knows only version { $newest }: it takes no part and shows old data until a newer release is installed
 recorded-alert-crashed = This node has crashed. Report what { $path } says, then delete that file.
