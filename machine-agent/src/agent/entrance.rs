@@ -3,13 +3,13 @@
 use std::sync::atomic::Ordering;
 
 use dctrl_client::follow::{Rosters, Verified};
-use dctrl_proto::v1::Passage;
 use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{Passage, Verdict};
 
 use super::{Agent, AgentError};
 use crate::clock;
 use crate::config::Config;
-use crate::door::memory::Memory;
+use crate::door::memory::{Memory, Opening};
 use crate::door::{CONTACT, Doorkeeper, EXIT, Effect, Input, Times};
 use crate::machine::Report;
 
@@ -90,12 +90,36 @@ impl Agent {
         }))
     }
 
+    /// The access log already says that a phone has opened the door, so it is told if that is not so.
+    fn account_for_opening(&mut self, frame: &Verified, is_fresh: bool) -> Result<(), AgentError> {
+        let (Some(entrance), Some(Event::Door(order))) = (&self.entrance, &frame.body.event) else {
+            return Ok(());
+        };
+        let (time_ms, number) = (frame.body.time_ms, order.entry_number);
+        let opening = Opening { time_ms, number };
+        if number == 0 || !(is_fresh || entrance.memory.is_new(opening)) {
+            return Ok(());
+        }
+        (entrance.memory.note_opening(opening)).map_err(AgentError::Memory)?;
+        self.report((!is_fresh).then(|| Report {
+            sensor: "fob".to_owned(),
+            observed_at_ms: time_ms,
+            passage: Some(Passage {
+                number,
+                verdict: Verdict::TooLate.into(),
+                ..Passage::default()
+            }),
+            ..Report::default()
+        }))
+    }
+
     pub(super) fn door_hears(&mut self, frame: &Verified) -> Result<(), AgentError> {
         self.report_missing_fobs(frame)?;
+        let is_fresh = self.machine.is_fresh(clock::now(), frame);
+        self.account_for_opening(frame, is_fresh)?;
         let Some(entrance) = &mut self.entrance else {
             return Ok(());
         };
-        let is_fresh = self.machine.is_fresh(clock::now(), frame);
         let input = match &frame.body.event {
             Some(Event::DoorList(list))
                 if entrance.memory.keep(frame).map_err(AgentError::Memory)? =>
@@ -135,7 +159,7 @@ impl Agent {
                 }
                 Effect::Passed(passage) => {
                     tracing::info!("{}", dctrl_ui::features::door::log_entry(&passage));
-                    let is_open = passage.verdict() == dctrl_proto::v1::Verdict::Open;
+                    let is_open = passage.verdict() == Verdict::Open;
                     self.broker.iter().for_each(|it| it.answer_door(is_open));
                     Some(Report {
                         sensor: "fob".to_owned(),

@@ -60,7 +60,7 @@ impl Bench {
         self.step(Input::Order(DoorOrder {
             nonce,
             verdict: verdict.into(),
-            expires_at_ms: 0,
+            ..DoorOrder::default()
         }))
     }
 

@@ -3,9 +3,10 @@
 use std::fs;
 
 use dctrl_agent::config::Config;
-use dctrl_proto::v1::Outcome;
+use dctrl_host::clock::now_ms;
+use dctrl_proto::v1::{DoorOrder, Outcome, Verdict, bus_body::Event};
 
-use crate::world::World;
+use crate::world::{World, topic};
 
 fn fit(world: &World, more: &str) {
     let file = world.path("agent.toml");
@@ -107,5 +108,35 @@ fn the_manuals_door_loads_and_what_does_not_fit_is_named_at_once() {
     assert!(
         said.contains("no [[slot]]") && said.contains("`line` or a `file`"),
         "{said}"
+    );
+}
+
+#[test]
+fn a_door_reports_the_openings_by_phone_that_it_has_missed_and_no_others() {
+    let world = World::new();
+    fit(&world, "[door]\nlock_line = 5\nopen_ms = 100");
+    let open = |entry_number| {
+        let order = Event::Door(DoorOrder {
+            verdict: Verdict::Open.into(),
+            entry_number,
+            ..DoorOrder::default()
+        });
+        world.fake.commit(now_ms(), vec![(topic("door"), order)]);
+    };
+    let agent = world.agent(&[]);
+    // By the second heartbeat, the door knows the time.
+    world.until_ready();
+    world.until_ready();
+    open(1);
+    world.until("the opening", |_| !world.pulses().is_empty());
+    drop(agent);
+    open(2);
+    let _agent = world.agent(&[]);
+    world.until("a report", |ledger| !ledger.reports.is_empty());
+    let first = world.ledger.lock().unwrap().reports[0].passage.clone();
+    let first = first.map(|it| (it.number, it.verdict()));
+    assert_eq!(
+        (first, world.pulses().len()),
+        (Some((2, Verdict::TooLate)), 1)
     );
 }

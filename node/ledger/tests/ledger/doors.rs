@@ -82,7 +82,7 @@ fn expect(all: &mut Federation, number: u128, verdict: Verdict) {
         [Event::Door(DoorOrder {
             nonce: 5,
             verdict: verdict.into(),
-            expires_at_ms: 0,
+            ..DoorOrder::default()
         })]
     );
     all.wait(2_000);
@@ -320,4 +320,35 @@ fn returned_dues_close_it_again_when_the_new_time_to_pay_is_over() {
     all.live_to("2027-02-22");
     beat(&mut all);
     expect(&mut all, 1, Verdict::Locked);
+}
+
+#[test]
+fn the_log_says_so_if_an_opening_by_phone_has_reached_the_door_too_late() {
+    let mut all = hall();
+    all.does(OPERATOR, "door.set", rules(json!({"by_phone": true})));
+    beat(&mut all);
+    let mut open = || {
+        all.does(BOB, "door.open", json!({"machine_id": "front"}));
+        let order = all.outputs().into_iter().find_map(|body| match body.event {
+            Some(Event::Door(order)) => Some((order.entry_number, body.time_ms)),
+            _ => None,
+        });
+        order.unwrap()
+    };
+    let (late, prompt) = (open(), open());
+    // The first report is about an entry that a restore has lost.
+    for (report, (number, at_ms)) in [(1, (prompt.0, late.1 - 1)), (2, late)] {
+        let body = json!({
+            "machine_id": "front", "incarnation": 1, "number": report, "sensor": "fob",
+            "observed_at_ms": at_ms, "passage": {"number": number, "verdict": "TooLate"},
+        });
+        all.does(DOOR, "machine.report", body);
+    }
+    let request = ListPassagesRequest {
+        machine_id: "front".into(),
+        limit: 0,
+    };
+    let log = query::access_log(&all.state, &Reader::Officer, &request).unwrap();
+    let log = Vec::from_iter(log.passages.iter().map(|it| (&*it.member_id, it.verdict())));
+    assert_eq!(log, [("bob", Verdict::Open), ("bob", Verdict::TooLate)]);
 }

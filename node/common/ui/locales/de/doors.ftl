@@ -36,6 +36,7 @@ door-closed-list-was-too = Nicht geöffnet: Die Liste war zu alt
 door-closed-door-had-no = Nicht geöffnet: Die Tür hatte keine Liste
 door-closed-door-did-not = Nicht geöffnet: Die Tür kannte die Uhrzeit nicht
 door-closed-outside-hours = Geschlossen: außerhalb der Öffnungszeiten
+door-closed-too-late = Nicht geöffnet: Die Anfrage vom Handy kam zu spät an der Tür an
 door-forced-open = Aufgebrochen
 door-held-open = Offen gehalten
 door-without-network = { $what } (ohne Netz)

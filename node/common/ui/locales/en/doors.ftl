@@ -36,6 +36,7 @@ door-closed-list-was-too = Closed: the list was too old
 door-closed-door-had-no = Closed: the door had no list
 door-closed-door-did-not = Closed: the door did not know the time
 door-closed-outside-hours = Closed: outside the opening hours
+door-closed-too-late = Closed: the request by phone reached the door too late
 door-forced-open = Forced open
 door-held-open = Held open
 door-without-network = { $what } (without a network)

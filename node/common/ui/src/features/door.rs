@@ -40,6 +40,7 @@ fn why(verdict: Verdict) -> String {
         Verdict::OutsideHours => t!("door-closed-outside-hours"),
         Verdict::Unlocked => t!("door-opened-to-everyone"),
         Verdict::LockedAgain => t!("door-locked-again"),
+        Verdict::TooLate => t!("door-closed-too-late"),
     }
 }
 

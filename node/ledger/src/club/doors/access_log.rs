@@ -1,5 +1,6 @@
 //! Who came to a door, and whether it opened.
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     Fob, ListPassagesRequest, MachineId, MachineView, MemberId, Passage, PassageList, Refusal,
     SiteId, Verdict,
@@ -35,10 +36,25 @@ pub(crate) fn newest(state: &dyn StateRead, machine_id: &MachineId, count: usize
     LOG.newest(state, machine_id, count)
 }
 
+/// Corrects the entry of an opening by phone that the door has not carried out.
+fn came_too_late(scope: &mut Scope<'_>, machine_id: &MachineId, number: u64, at_ms: u64) {
+    let key = LOG.key(machine_id, number);
+    // After a restore, the number may be that of another entry.
+    let is_meant =
+        |it: &Passage| it.verdict() == Verdict::Open && it.fob_id.is_empty() && it.time_ms == at_ms;
+    if let Some(mut entry) = tables::read(scope, &key).filter(is_meant) {
+        entry.set_verdict(Verdict::TooLate);
+        scope.put(key, &entry);
+    }
+}
+
 /// Takes in a machine's report. Of one that is no door only fobs are noted that can be given out.
 pub(crate) fn reported(scope: &mut Scope<'_>, machine_id: &MachineId, said: &Passage, at_ms: u64) {
     if said.is_about_lost_list() {
         return fobs::lost_blocks::reported(scope, machine_id, said);
+    }
+    if said.verdict() == Verdict::TooLate && scope.has(Change::NothingMovesLate) {
+        return came_too_late(scope, machine_id, said.number, at_ms);
     }
     let fob = fobs::find(scope, &said.fob_id).ok();
     let mut entry = Passage {

@@ -32,7 +32,7 @@ impl Action for DoorKnock {
         let answer = DoorOrder {
             nonce: self.nonce,
             verdict: verdict.into(),
-            expires_at_ms: 0,
+            ..DoorOrder::default()
         };
         doors::order(scope, &self.machine_id, answer);
         self.machine_id.into()

@@ -1,6 +1,7 @@
 //! `door.open`: a member's key in the place of a fob.
 
 use dctrl_proto::action::Payload;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::is_admin_role;
 use dctrl_proto::v1::{DoorOpen, DoorOrder, MemberId, Passage, Refusal, Verdict};
 
@@ -61,20 +62,24 @@ impl Action for DoorOpen {
     }
 
     fn execute(self, member_id: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
-        let order = DoorOrder {
-            nonce: 0,
-            verdict: Verdict::Open.into(),
-            expires_at_ms: caller.waits_until_ms(&scope.view(), Self::ACTION),
-        };
-        doors::order(scope, &self.machine_id, order);
         let mut entry = Passage {
-            machine_id: self.machine_id,
+            machine_id: self.machine_id.clone(),
             time_ms: scope.time_ms(),
             member_id,
             verdict: Verdict::Open.into(),
             ..Passage::default()
         };
         doors::access_log::note(scope, &mut entry);
-        entry.machine_id.into()
+        let order = DoorOrder {
+            nonce: 0,
+            verdict: Verdict::Open.into(),
+            expires_at_ms: caller.waits_until_ms(&scope.view(), Self::ACTION),
+            entry_number: match scope.has(Change::NothingMovesLate) {
+                true => entry.number,
+                false => 0,
+            },
+        };
+        doors::order(scope, &self.machine_id, order);
+        self.machine_id.into()
     }
 }
