@@ -5,6 +5,7 @@
 
 mod contact;
 pub mod memory;
+pub(crate) mod openings;
 #[cfg(test)]
 mod tests;
 pub mod time;

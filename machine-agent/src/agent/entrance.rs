@@ -9,7 +9,8 @@ use dctrl_proto::v1::{Passage, Verdict};
 use super::{Agent, AgentError};
 use crate::clock;
 use crate::config::Config;
-use crate::door::memory::{Memory, Opening};
+use crate::door::memory::Memory;
+use crate::door::openings::{Opening, Openings};
 use crate::door::{CONTACT, Doorkeeper, EXIT, Effect, Input, Times};
 use crate::machine::Report;
 
@@ -22,6 +23,7 @@ const TOO_LATE: &str = "it stays locked: it heard too late that it was to be ope
 pub(super) struct Entrance {
     pub(super) doorkeeper: Doorkeeper,
     memory: Memory,
+    openings: Openings,
     /// Of lock and signal.
     lines: [Option<u32>; 2],
     are_on: [bool; 2],
@@ -66,6 +68,7 @@ impl Entrance {
         Ok(Some(Self {
             doorkeeper,
             memory,
+            openings: Openings::open(&config.journal),
             lines: [door.lock_line, door.signal_line],
             are_on: [false; 2],
         }))
@@ -97,10 +100,10 @@ impl Agent {
         };
         let (time_ms, number) = (frame.body.time_ms, order.entry_number);
         let opening = Opening { time_ms, number };
-        if number == 0 || !(is_fresh || entrance.memory.is_new(opening)) {
+        if number == 0 || !(is_fresh || entrance.openings.is_new(opening)) {
             return Ok(());
         }
-        (entrance.memory.note_opening(opening)).map_err(AgentError::Memory)?;
+        // The report comes first. After a crash it is made again, which changes nothing.
         self.report((!is_fresh).then(|| Report {
             sensor: "fob".to_owned(),
             observed_at_ms: time_ms,
@@ -110,7 +113,9 @@ impl Agent {
                 ..Passage::default()
             }),
             ..Report::default()
-        }))
+        }))?;
+        let noted = self.entrance.as_mut().map(|it| it.openings.note(opening));
+        noted.unwrap_or(Ok(())).map_err(AgentError::Memory)
     }
 
     pub(super) fn door_hears(&mut self, frame: &Verified) -> Result<(), AgentError> {
@@ -143,10 +148,9 @@ impl Agent {
         let (Some(entrance), now) = (&mut self.entrance, clock::now()) else {
             return Ok(());
         };
-        let time_ms = entrance
-            .memory
-            .time_ms(now, self.machine.time_ms(now))
-            .map_err(AgentError::Memory)?;
+        let certified_ms = self.machine.time_ms(now);
+        (entrance.openings.begin(certified_ms)).map_err(AgentError::Memory)?;
+        let time_ms = (entrance.memory.time_ms(now, certified_ms)).map_err(AgentError::Memory)?;
         for effect in entrance.doorkeeper.step(now.boot_ms, time_ms, input) {
             let report = match effect {
                 Effect::AccessRequest {

@@ -6,7 +6,6 @@ use dctrl_client::follow::verify::{FrameError, Verifier};
 use dctrl_client::subscriber::sealed;
 use dctrl_host::files::Replacement;
 use prost::Message;
-use serde::{Deserialize, Serialize};
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
@@ -21,9 +20,8 @@ use crate::machine::TimeBase;
 
 const LIST_FILE: &str = "door-list";
 const UNLOCKING_FILE: &str = "unlocking";
-const OPENING_FILE: &str = "last-opening";
 const TIME_FILE: &str = "door-time";
-const KEPT: Replacement = Replacement {
+pub(super) const KEPT: Replacement = Replacement {
     mode: 0o600,
     ..Replacement::new([
         "door.half_written",
@@ -53,15 +51,6 @@ pub fn clocks(battery: &Path) -> Clocks {
             .ok()
             .and_then(|seconds: u64| seconds.checked_mul(1000)),
     }
-}
-
-/// An opening by phone.
-#[derive(Clone, Copy, PartialEq, PartialOrd, Serialize, Deserialize)]
-pub struct Opening {
-    /// The time of its block.
-    pub time_ms: u64,
-    /// The number of its entry in the access log.
-    pub number: u64,
 }
 
 /// The files that hold the signed list and the time.
@@ -94,11 +83,6 @@ impl Memory {
             &format!("machine.{machine_id}.list"),
             rosters,
         )?;
-        // Nothing is known about the openings before the file was made.
-        if !folder.join(OPENING_FILE).exists() {
-            let time_ms = clock::now().wall_ms;
-            memory.note_opening(Opening { time_ms, number: 0 })?;
-        }
         match kept.and_then(|body| body.event) {
             Some(Event::DoorList(list)) => Ok((memory, Some(list))),
             _ => Ok((memory, None)),
@@ -145,21 +129,6 @@ impl Memory {
             None => KEPT.write(&folder.join(TIME_FILE), b"")?,
         }
         Ok((memory, frame.map(|frame| frame.body)))
-    }
-
-    /// Notes that the door has dealt with an opening.
-    ///
-    /// # Errors
-    /// The folder cannot be written.
-    pub fn note_opening(&self, opening: Opening) -> io::Result<()> {
-        KEPT.write(&self.folder.join(OPENING_FILE), &sealed::seal(&opening)?)
-    }
-
-    /// Whether the door has certainly not dealt with this opening, in this run or an earlier one.
-    #[must_use]
-    pub fn is_new(&self, opening: Opening) -> bool {
-        let noted = fs::read(self.folder.join(OPENING_FILE)).unwrap_or_default();
-        sealed::open(&noted).is_some_and(|last: Opening| last < opening)
     }
 
     /// Notes that the door has heard in time that this list opens it to everyone.

@@ -3,7 +3,6 @@
 use std::fs;
 
 use dctrl_agent::config::Config;
-use dctrl_host::clock::now_ms;
 use dctrl_proto::v1::{DoorOrder, Outcome, Verdict, bus_body::Event};
 
 use crate::world::{World, topic};
@@ -121,22 +120,26 @@ fn a_door_reports_the_openings_by_phone_that_it_has_missed_and_no_others() {
             entry_number,
             ..DoorOrder::default()
         });
-        world.fake.commit(now_ms(), vec![(topic("door"), order)]);
+        let time_ms = world.ledger.lock().unwrap().time_ms();
+        world.fake.commit(time_ms, vec![(topic("door"), order)]);
     };
+    // The door's clock is behind, and it cannot know what became of an opening before its first start.
+    world.ledger.lock().unwrap().ahead_ms = 60_000;
+    open(1);
     let agent = world.agent(&[]);
     // By the second heartbeat, the door knows the time.
     world.until_ready();
     world.until_ready();
-    open(1);
+    open(2);
     world.until("the opening", |_| !world.pulses().is_empty());
     drop(agent);
-    open(2);
+    open(3);
     let _agent = world.agent(&[]);
     world.until("a report", |ledger| !ledger.reports.is_empty());
     let first = world.ledger.lock().unwrap().reports[0].passage.clone();
     let first = first.map(|it| (it.number, it.verdict()));
     assert_eq!(
         (first, world.pulses().len()),
-        (Some((2, Verdict::TooLate)), 1)
+        (Some((3, Verdict::TooLate)), 1)
     );
 }

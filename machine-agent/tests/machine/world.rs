@@ -37,6 +37,8 @@ pub(crate) struct Ledger {
     pub(crate) behind: usize,
     pub(crate) receipts: BTreeMap<u64, Vec<u8>>,
     pub(crate) reports: Vec<MachineReport>,
+    /// By how much the federation's time is ahead of the agent's wall clock.
+    pub(crate) ahead_ms: u64,
 }
 
 /// A fake federation, the ledger, and the folder of one agent.
@@ -78,10 +80,10 @@ impl World {
                 let code = RefusalCode::Precond;
                 return Some(Refusal::rule(code, "machine.sequence", "no such order"));
             }
-            let outputs = books.apply(&body);
+            let (outputs, time_ms) = (books.apply(&body), books.time_ms());
             drop(books);
             if let Some(fake) = weak.upgrade() {
-                fake.commit(now_ms(), outputs);
+                fake.commit(time_ms, outputs);
             }
             None
         }));
@@ -193,6 +195,10 @@ pub(crate) fn trace(path: &Path) -> Vec<TraceLine> {
 }
 
 impl Ledger {
+    pub(crate) fn time_ms(&self) -> u64 {
+        now_ms() + self.ahead_ms
+    }
+
     pub(crate) fn apply(&mut self, body: &ActionBody) -> Vec<(String, Event)> {
         let payload = body.payload.as_slice();
         match body.name.as_str() {
@@ -204,7 +210,7 @@ impl Ledger {
                     machine_id: heartbeat.machine_id,
                     incarnation: heartbeat.incarnation,
                     nonce: heartbeat.nonce,
-                    time_ms: now_ms(),
+                    time_ms: self.time_ms(),
                 });
                 vec![(topic("beacon"), beacon), self.status()]
             }
