@@ -228,6 +228,30 @@ mod tests {
         assert_eq!(core.pool.take_for_event(&limits), [vec![3], vec![4]]);
     }
 
+    #[test]
+    fn a_node_without_work_joins_only_the_layers_just_after_its_last_work() {
+        let mut core = alone(Limits::STANDARD);
+        (core.config.ordering.order, core.sure) = (OrderRule::Direct, true);
+        let header = EventHeader {
+            anchor: core.epoch.start.anchor,
+            epoch: 0,
+            creator: NodeIndex(1),
+            seq: 0,
+            timestamp: Timestamp(7),
+            coin: 0,
+            self_parent: None,
+            other_parents: Vec::new(),
+            transaction_count: 0,
+            payload_digest: Digest::ZERO,
+        };
+        core.accept(Event::create(header, &[], &signer(2)), NodeIndex(1));
+        core.create_due();
+        assert_eq!(core.epoch.own_len(), 0, "an empty event wakes nobody");
+        core.epoch.completes_until = 1;
+        core.create_due();
+        assert_eq!(core.epoch.own_len(), 1);
+    }
+
     /// The key has spoken from another disk, too, and a peer has built on that.
     #[test]
     fn who_would_build_on_another_branch_of_its_own_falls_silent() {

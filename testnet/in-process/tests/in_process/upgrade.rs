@@ -83,6 +83,7 @@ fn a_federation_says_whom_it_waits_for_and_switches_when_all_are_ready() {
     let mut admin = federation.operator().browser();
     admin
         .open("/desk")
+        .assert_shows("The federation switches to protocol version")
         .assert_shows("runs on delta, or else on");
     buy(&federation);
     assert_eq!(version(&federation), OLDEST);
