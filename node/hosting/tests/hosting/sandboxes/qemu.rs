@@ -85,7 +85,8 @@ async fn a_guest_has_only_a_console_and_what_powered_off_stays_off() {
     // ACPI lists each virtio device of this board as LNRO0005.
     let look = "echo has $(ls /sys/class/net) $(ls /sys/bus/acpi/devices | grep -c LNRO)\n";
     console.input.send(look.into()).await.unwrap();
-    read_until(&mut console, "has lo 0").await;
+    // The guest echoes what is typed, even in the middle of a line that it is writing.
+    read_until(&mut console, "has lo 0\r\n").await;
     read_until(&mut first.console("a/vm").unwrap(), "guest is ready").await;
     console.input.send("exit\n".into()).await.unwrap();
     read_until(&mut console, "powered off by itself").await;
@@ -96,13 +97,8 @@ async fn a_guest_has_only_a_console_and_what_powered_off_stays_off() {
     let second = node(folder.path(), 1, "", 0);
     let ended = until(&second, "a/vm", |it| it.health != Health::Starting).await;
     assert_eq!(ended.health, Health::Ended);
-    assert!(
-        second
-            .log("a/vm", 100)
-            .await
-            .unwrap()
-            .contains("has lo 0\n")
-    );
+    let log = second.log("a/vm", 100).await.unwrap();
+    assert!(log.contains("has lo 0\n"), "{log}");
     second.want(Vec::new());
     let left = || fs::read_dir(folder.path().join("machines")).unwrap().next();
     eventually(async || left().map_or(Ok(()), |it| Err(format!("{it:?}")))).await;
