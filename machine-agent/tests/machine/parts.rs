@@ -5,7 +5,7 @@ use std::fs;
 use dctrl_agent::config::Config;
 use dctrl_proto::v1::{DoorOrder, Outcome, Verdict, bus_body::Event};
 
-use crate::world::{World, topic};
+use crate::world::{Ledger, World, topic};
 
 fn fit(world: &World, more: &str) {
     let file = world.path("agent.toml");
@@ -126,20 +126,27 @@ fn a_door_reports_the_openings_by_phone_that_it_has_missed_and_no_others() {
     // The door's clock is behind, and it cannot know what became of an opening before its first start.
     world.ledger.lock().unwrap().ahead_ms = 60_000;
     open(1);
-    let agent = world.agent(&[]);
-    // By the second heartbeat, the door knows the time.
-    world.until_ready();
-    world.until_ready();
+    let start = || {
+        let agent = world.agent(&[]);
+        // By the second heartbeat, the door knows the time.
+        world.until_ready();
+        world.until_ready();
+        agent
+    };
+    drop(start());
     open(2);
+    let agent = start();
+    open(3);
     world.until("the opening", |_| !world.pulses().is_empty());
     drop(agent);
-    open(3);
+    open(4);
     let _agent = world.agent(&[]);
-    world.until("a report", |ledger| !ledger.reports.is_empty());
-    let first = world.ledger.lock().unwrap().reports[0].passage.clone();
-    let first = first.map(|it| (it.number, it.verdict()));
-    assert_eq!(
-        (first, world.pulses().len()),
-        (Some((3, Verdict::TooLate)), 1)
-    );
+    let missed = |ledger: &Ledger| {
+        let passages = ledger.reports.iter().flat_map(|it| &it.passage);
+        Vec::from_iter(passages.map(|it| (it.number, it.verdict())))
+    };
+    let late = |number| (number, Verdict::TooLate);
+    world.until("a report", |ledger| missed(ledger).contains(&late(4)));
+    assert_eq!(missed(&world.ledger.lock().unwrap()), [2, 4].map(late));
+    assert_eq!(world.pulses().len(), 1);
 }
