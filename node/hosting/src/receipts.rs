@@ -28,15 +28,16 @@ fn nonce() -> Nonce {
     Nonce::assume_unique_for_key([0; 12])
 }
 
-/// Cleans and encrypts a file, and returns it with its key.
-fn sealed(bytes: Vec<u8>, secret: &[u8]) -> Result<(Vec<u8>, [u8; 32]), Refusal> {
+/// Cleans and encrypts a file, and returns it with its key. Where the ledger's limit leaves no room for
+/// the whole authentication tag, the rest of the tag follows the key.
+fn sealed(bytes: Vec<u8>, secret: &[u8]) -> Result<(Vec<u8>, Vec<u8>), Refusal> {
     let mut bytes = match Kind::of(&bytes) {
         Kind::Picture(_) => blobs::shrink(&bytes, SIDE).map_err(unfit)?,
         Kind::Located(format) => return Err(unfit(Unfit::Located(format))),
         Kind::PDF => bytes,
         _ => Vec::new(),
     };
-    if bytes.is_empty() || bytes.len() + AES_256_GCM.tag_len() > ATTACHMENT_BYTES_MAX as usize {
+    if bytes.is_empty() || bytes.len() > ATTACHMENT_BYTES_MAX as usize {
         let message = "A receipt is a photo, or a PDF file of up to 8 MiB.";
         return Err(refused(RefusalCode::Invalid, "books.attachment", message));
     }
@@ -45,13 +46,16 @@ fn sealed(bytes: Vec<u8>, secret: &[u8]) -> Result<(Vec<u8>, [u8; 32]), Refusal>
     cipher
         .seal_in_place_append_tag(nonce(), Aad::empty(), &mut bytes)
         .map_err(disk)?;
-    Ok((bytes, key))
+    let rest = bytes.split_off(bytes.len().min(ATTACHMENT_BYTES_MAX as usize));
+    Ok((bytes, [&key[..], &rest].concat()))
 }
 
 /// The file and its media type. Whoever has signed for it may have put anything there.
 fn opened(mut bytes: Vec<u8>, key: &str) -> Option<(Vec<u8>, &'static str)> {
-    let cipher = cipher(&hex::decode(key).ok()?)?;
-    let length = cipher
+    let key = hex::decode(key).ok()?;
+    let (key, rest) = key.split_at_checked(AES_256_GCM.key_len())?;
+    bytes.extend(rest);
+    let length = cipher(key)?
         .open_in_place(nonce(), Aad::empty(), &mut bytes)
         .ok()?
         .len();
@@ -138,13 +142,24 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_pdf_of_the_largest_size_is_accepted_and_fits_the_ledgers_limit() {
+        let mut pdf = b"%PDF-1.4".to_vec();
+        pdf.resize(ATTACHMENT_BYTES_MAX as usize, b' ');
+        let (kept, key) = sealed(pdf.clone(), b"").unwrap();
+        assert_eq!(kept.len(), pdf.len());
+        assert!(opened(kept, &hex::encode(key)).unwrap().0 == pdf);
+        pdf.push(b' ');
+        assert!(sealed(pdf, b"").is_err());
+    }
+
+    #[test]
     fn a_receipt_is_kept_encrypted_and_opens_only_with_its_key() {
         let pdf = b"%PDF-1.4 Solder for Vera".to_vec();
         let (kept, key) = sealed(pdf.clone(), b"one form").unwrap();
         assert!(!kept.windows(4).any(|it| it == b"Vera"));
         assert_ne!(sealed(pdf.clone(), b"another form").unwrap().1, key);
         assert_eq!(
-            opened(kept.clone(), &hex::encode(key)),
+            opened(kept.clone(), &hex::encode(&key)),
             Some((pdf, "application/pdf"))
         );
         assert_eq!(opened(kept, &hex::encode([1; 32])), None);

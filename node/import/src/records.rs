@@ -45,6 +45,19 @@ pub(crate) fn require_short_lines(text: &str) -> Result<(), SheetError> {
     long.map_or(Ok(()), |at| Err(too_long(at + 1)))
 }
 
+/// Refuses a text that has too many rows below its header, before any of them is read.
+pub(crate) fn require_few_rows(text: &str) -> Result<(), SheetError> {
+    let (mut is_quoted, mut rows) = (false, 0);
+    for (at, line) in text.split('\n').enumerate() {
+        rows += usize::from(!is_quoted && line.bytes().any(|it| it.is_ascii_alphanumeric()));
+        if rows > ROWS_MAX + 1 {
+            return Err(SheetError::TooManyCells { line: at + 1 });
+        }
+        is_quoted ^= line.matches('"').count() % 2 == 1;
+    }
+    Ok(())
+}
+
 fn too_long(line: usize) -> SheetError {
     SheetError::Format(t!(
         "error-line-is-too-long",
@@ -151,4 +164,16 @@ fn clean(cell: &str) -> &str {
     cell.strip_prefix('\'')
         .filter(|rest| rest.starts_with(is_guarded) || is_value(rest))
         .unwrap_or(cell)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn rows_are_counted_without_empty_ones_and_without_the_line_breaks_in_a_cell() {
+        let most = "a\n".repeat(ROWS_MAX);
+        assert!(require_few_rows(&format!("{most},,\n\n\"two\nlines\"\n")).is_ok());
+        assert!(require_few_rows(&format!("{most}b\nc\n")).is_err());
+    }
 }

@@ -7,7 +7,7 @@ use dctrl_ui::terminal::safe::shortened;
 
 use crate::Reading;
 use crate::columns::{Columns, Field, Vocabulary};
-use crate::records::{ROWS_MAX, Record, Records, require_short_lines};
+use crate::records::{ROWS_MAX, Record, Records, require_few_rows, require_short_lines};
 use crate::words::{folded, has_digit, is_among, shown};
 use crate::workbook::marks::Mark;
 use crate::{Options, SheetError};
@@ -46,6 +46,7 @@ impl Table {
             return Err(SheetError::Format(t!("table-file-is-xml-or")));
         }
         require_short_lines(&text)?;
+        require_few_rows(&text)?;
         text.push('\n');
         let choices = options.columns.iter();
         let choices =

@@ -15,6 +15,7 @@ mod capacity;
 mod certificates;
 mod client;
 mod entrance;
+mod handling;
 mod handshake;
 mod limits;
 pub mod live;
@@ -44,6 +45,7 @@ pub use certificates::Certificates;
 pub use client::{Client, is_from_here, is_same_origin};
 pub use entrance::{Admitted, Entrance};
 use limits::Timeouts;
+pub use limits::UPLOAD_RATE_MIN;
 pub use rate::Rates;
 pub use streams::{Stream, serve_streams};
 
@@ -304,10 +306,10 @@ impl ServerState {
         }
         request.extensions_mut().insert(client);
         let mut routes = self.routes.clone();
-        match timeout(self.timeouts.answer, routes.call(request)).await {
-            Ok(Ok(response)) => response,
-            Ok(Err(never)) => match never {},
-            Err(_) => {
+        match handling::answer(request, self.timeouts.answer, |it| routes.call(it)).await {
+            Some(Ok(response)) => response,
+            Some(Err(never)) => match never {},
+            None => {
                 let message = "The request took too long.";
                 let code = RefusalCode::Unavailable;
                 problem::of(StatusCode::GATEWAY_TIMEOUT, code, "http.time", message)

@@ -27,7 +27,7 @@ pub(crate) const REQUESTS_EACH_MAX: usize = 50;
 pub(crate) struct Timeouts {
     /// For the head of a request, and before it for TLS.
     pub(crate) head: Duration,
-    /// From then on until there is an answer.
+    /// From then on, or from the last part of the body, until there is an answer.
     pub(crate) answer: Duration,
 }
 
@@ -36,6 +36,8 @@ pub(crate) const TIMEOUTS: Timeouts = Timeouts {
     head: Duration::from_secs(10),
     answer: Duration::from_secs(150),
 };
+/// The slowest upload that is waited for, in bytes a second: an eighth of 256 kbit/s.
+pub const UPLOAD_RATE_MIN: u64 = 4_000;
 /// How long open requests may take to end at shutdown.
 pub(crate) const SHUTDOWN_GRACE: Duration = Duration::from_secs(5);
 /// Pause after a connection that could not be taken.

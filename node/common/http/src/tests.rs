@@ -127,3 +127,47 @@ async fn a_phone_that_knows_the_certificate_talks_in_secret() {
     let _ = stream.read_to_end(&mut answer).await;
     assert!(answer.ends_with(b"hello"));
 }
+
+#[tokio::test]
+async fn an_upload_is_waited_for_while_it_makes_progress_but_not_if_it_trickles() {
+    // At least four seconds, where the handler has three.
+    let is_answered = async |piece: usize| {
+        let (sender, pieces) = tokio::sync::mpsc::channel::<io::Result<Vec<u8>>>(1);
+        tokio::spawn(async move {
+            for _ in 0..80 {
+                tokio::time::sleep(Duration::from_millis(50)).await;
+                let _ = sender.send(Ok(vec![0; piece])).await;
+            }
+        });
+        let body = Body::from_stream(tokio_stream::wrappers::ReceiverStream::new(pieces));
+        let read = |request: Request| axum::body::to_bytes(request.into_body(), usize::MAX);
+        let answer = handling::answer(Request::new(body), Duration::from_secs(3), read);
+        answer.await.is_some()
+    };
+    assert_eq!(
+        tokio::join!(is_answered(40_000), is_answered(1)),
+        (true, false)
+    );
+}
+
+#[test]
+fn a_handler_that_blocks_holds_up_no_other_request() {
+    let mut builder = tokio::runtime::Builder::new_multi_thread();
+    let runtime = builder.worker_threads(1).enable_all().build().unwrap();
+    let meeting = Arc::new(std::sync::Barrier::new(2));
+    let (met, has_met) = std::sync::mpsc::channel();
+    // Neither request ends unless the other one is handled meanwhile.
+    let meet = move || async move {
+        meeting.wait();
+        met.send(()).unwrap();
+    };
+    let (http, _stop) = runtime.block_on(server(Router::new().route("/", get(meet))));
+    let _requests = [(); 2].map(|()| {
+        let mut stream = std::net::TcpStream::connect(http.address()).unwrap();
+        io::Write::write_all(&mut stream, b"GET / HTTP/1.1\r\nhost: a\r\n\r\n").unwrap();
+        stream
+    });
+    let outcome = has_met.recv_timeout(Duration::from_secs(20));
+    runtime.shutdown_background();
+    outcome.unwrap();
+}

@@ -16,6 +16,7 @@
 mod gif;
 mod jpeg;
 mod png;
+mod reduced;
 mod webp;
 
 use std::io::Cursor;
@@ -23,7 +24,7 @@ use std::panic::{self, AssertUnwindSafe};
 use std::sync::{Mutex, PoisonError};
 
 use image::metadata::Orientation;
-use image::{DynamicImage, ImageDecoder, ImageError, ImageFormat, ImageReader, Limits};
+use image::{ColorType, DynamicImage, ImageDecoder, ImageError, ImageFormat, ImageReader, Limits};
 
 use crate::blobs::Unfit;
 
@@ -34,8 +35,8 @@ pub const PIXELS_MAX: u64 = 64 << 20;
 pub const JPEG_PIXELS_MAX: u64 = 210_000_000;
 /// The longest side that JPEG and GIF can have.
 const SIDE_MAX: u32 = 65_535;
-/// Of unpacked pixels. A decoder needs up to twice as much again while it works.
-const UNPACKED_BYTES_MAX: u64 = 4 * PIXELS_MAX;
+/// The memory for unpacking one picture, including its file. That keeps a node within 300 MB.
+const UNPACKING_BYTES_MAX: u64 = 120 << 20;
 
 /// Held while there are unpacked pixels, so that their limit is one of the process.
 static UNPACKING: Mutex<()> = Mutex::new(());
@@ -88,6 +89,8 @@ pub(crate) struct Picture {
     /// Width and height before turning.
     size: (u32, u32),
     pub(crate) orientation: Orientation,
+    /// Whether its rows come one after the other. A progressive JPEG or an interlaced PNG is whole only at its end.
+    is_sequential: bool,
 }
 
 impl Picture {
@@ -110,40 +113,78 @@ impl Picture {
         }
     }
 
-    /// Unpacks it to see that it can be, unless it is a JPEG too large for that.
+    /// Unpacks it to see that it can be, unless it is too large for that.
     pub(crate) fn try_out(&self) -> Result<(), Unfit> {
-        if within(self.size, PIXELS_MAX).is_err() {
-            return Ok(());
+        match self.unpack(1, |_, _| Ok(())) {
+            Err(Unfit::Pixels { .. }) => Ok(()),
+            tried => tried,
         }
-        self.unpack(|_, _| Ok(()))
     }
 
-    /// Hands `work` the pixels of the first frame, not turned, and the colour profile.
+    /// Hands `work` the pixels of the first frame, not turned, and the colour profile. If they do not
+    /// all fit into memory, they are reduced to about `side` pixels on the longest side.
     pub(crate) fn unpack<T>(
         &self,
+        side: u32,
         work: impl FnOnce(DynamicImage, Option<Vec<u8>>) -> Result<T, ImageError>,
     ) -> Result<T, Unfit> {
-        let (width, height) = within(self.size, PIXELS_MAX)?;
-        let mut limits = Limits::default();
-        // A decoder that reads another size than the walk did gets no memory for it.
-        limits.max_image_width = Some(width);
-        limits.max_image_height = Some(height);
-        limits.max_alloc = Some(UNPACKED_BYTES_MAX);
+        within(self.size, PIXELS_MAX)?;
         let unpack = || {
-            let mut reader = ImageReader::with_format(Cursor::new(&self.bytes), self.format.into());
-            reader.limits(limits.clone());
-            let mut decoder = reader.into_decoder()?;
-            limits.reserve(decoder.total_bytes())?;
-            let profile = decoder.icc_profile().ok().flatten();
-            work(DynamicImage::from_decoder(decoder)?, profile)
+            let (pixels, profile) = self.pixels(side)?;
+            work(pixels, profile).map_err(|_| UNREADABLE)
         };
         let _alone = UNPACKING.lock().unwrap_or_else(PoisonError::into_inner);
-        match panic::catch_unwind(AssertUnwindSafe(unpack)) {
-            Ok(Ok(made)) => Ok(made),
-            Ok(Err(ImageError::Limits(_))) => Err(Unfit::Pixels { width, height }),
-            Ok(Err(_)) | Err(_) => Err(UNREADABLE),
-        }
+        panic::catch_unwind(AssertUnwindSafe(unpack)).unwrap_or(Err(UNREADABLE))
     }
+
+    fn pixels(&self, side: u32) -> Result<(DynamicImage, Option<Vec<u8>>), Unfit> {
+        let (width, height) = self.size;
+        let (too_large, count) = (
+            Unfit::Pixels { width, height },
+            u64::from(width) * u64::from(height),
+        );
+        let unfit = |error| match error {
+            ImageError::Limits(_) => too_large.clone(),
+            _ => UNREADABLE,
+        };
+        let mut limits = Limits::default();
+        // A decoder that reads another size than the walk did gets no memory for it.
+        (limits.max_image_width, limits.max_image_height) = (Some(width), Some(height));
+        let mut reader = ImageReader::with_format(Cursor::new(&self.bytes), self.format.into());
+        reader.limits(limits);
+        let mut decoder = reader.into_decoder().map_err(unfit)?;
+        // What the decoder keeps of each pixel while it works, and a copy in the usual colours.
+        let working = match self.format {
+            Format::Jpeg if !self.is_sequential => 6,
+            Format::WebP | Format::Gif => 4,
+            Format::Jpeg | Format::Png => 0,
+        };
+        let is_usual = matches!(decoder.color_type(), ColorType::Rgb8 | ColorType::Rgba8);
+        let copy = if is_usual { 0 } else { 4 };
+        let room = UNPACKING_BYTES_MAX.saturating_sub(2 * self.bytes.len() as u64);
+        if decoder.total_bytes() + count * working.max(copy) <= room {
+            let profile = decoder.icc_profile().ok().flatten();
+            return Ok((DynamicImage::from_decoder(decoder).map_err(unfit)?, profile));
+        }
+        drop(decoder);
+        match self.format {
+            Format::Png if self.is_sequential => {
+                reduced::png(&self.bytes, self.size, scaled(self.size, side))
+            }
+            Format::Jpeg if count * working <= room => {
+                reduced::jpeg(&self.bytes, side, UNPACKING_BYTES_MAX as usize / 2)
+            }
+            _ => return Err(too_large),
+        }
+        .ok_or(UNREADABLE)
+    }
+}
+
+/// The size of a copy whose longest side has at most `side` pixels.
+pub(crate) fn scaled((width, height): (u32, u32), side: u32) -> (u32, u32) {
+    let longest = width.max(height);
+    let scaled = |length: u32| ((length * side.min(longest) + longest / 2) / longest).max(1);
+    (scaled(width), scaled(height))
 }
 
 fn within((width, height): (u32, u32), pixels_max: u64) -> Result<(u32, u32), Unfit> {

@@ -14,7 +14,7 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::time::timeout;
 
 use crate::blobs::kind::{HEAD_BYTES, Kind};
-use crate::blobs::picture::{Format, Picture};
+use crate::blobs::picture::{Format, Picture, scaled};
 use crate::blobs::serve::blocking;
 use crate::blobs::shelf::if_there;
 use crate::blobs::{BYTES_MAX, Digest, ServeError, Shelf, Unfit, digest_of};
@@ -91,8 +91,9 @@ fn make(shelf: &Shelf, digest: &Digest, format: Format, side: u32) -> Result<Fil
     }
     let picture = Picture::clean(format, &bytes)?;
     drop(bytes);
-    let thumbnail =
-        picture.unpack(|pixels, profile| draw(pixels, profile, picture.orientation, side))?;
+    let thumbnail = picture.unpack(side, |pixels, profile| {
+        draw(pixels, profile, picture.orientation, side)
+    })?;
     Ok(shelf.put_thumbnail(digest, side, &thumbnail)?)
 }
 
@@ -102,7 +103,9 @@ pub(crate) fn shrink(bytes: &[u8], side: u32) -> Result<Vec<u8>, Unfit> {
         Kind::Picture(format) => Picture::clean(format, bytes)?,
         other => return Err(Unfit::NoThumbnail(other.media_type())),
     };
-    picture.unpack(|pixels, profile| draw(pixels, profile, picture.orientation, side))
+    picture.unpack(side, |pixels, profile| {
+        draw(pixels, profile, picture.orientation, side)
+    })
 }
 
 fn draw(
@@ -111,9 +114,7 @@ fn draw(
     orientation: Orientation,
     side: u32,
 ) -> ImageResult<Vec<u8>> {
-    let longest = pixels.width().max(pixels.height());
-    let scaled = |length: u32| ((length * side.min(longest) + longest / 2) / longest).max(1);
-    let (width, height) = (scaled(pixels.width()), scaled(pixels.height()));
+    let (width, height) = scaled((pixels.width(), pixels.height()), side);
     let mut small: DynamicImage = if pixels.has_alpha() {
         shrink_transparent(pixels.into_rgba8(), width, height)
     } else {

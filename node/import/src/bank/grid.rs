@@ -2,7 +2,7 @@
 
 use super::{fields, money};
 use crate::columns::Vocabulary;
-use crate::records::{COLUMNS_MAX, ROWS_MAX, Record, Records};
+use crate::records::{COLUMNS_MAX, ROWS_MAX, Record, Records, require_few_rows};
 use crate::{Options, SheetError, words::has_digit};
 
 /// The start of a file is enough to tell where its table begins.
@@ -41,6 +41,7 @@ pub(super) fn start(text: &str) -> &str {
 
 /// The table in a text that ends with a line end.
 pub(super) fn find(text: &str, vocabulary: &Vocabulary, options: &Options) -> Option<Grid> {
+    require_few_rows(text).ok()?;
     let start = format!("{}\n", start(text));
     let each = SEPARATORS.into_iter().rev();
     let Beginning {

@@ -1,7 +1,5 @@
 //! Extracts a posted form with its file, and rejects one that comes from another site.
 
-use std::time::Duration;
-
 use axum::{
     body::Bytes,
     body::HttpBody,
@@ -19,12 +17,10 @@ const FIELDS_MAX: usize = 5_000;
 /// The limit of a request that may hold a file. It is that of imports, and a little more.
 pub(crate) const UPLOAD_BYTES_MAX: usize = dctrl_import::BYTES_MAX + (1 << 20);
 
-/// A longer request has to wait for one of [`UPLOADS`].
+/// A longer request has to wait for its share of [`UPLOADS`].
 const SHORT_BYTES_MAX: usize = 2 << 20;
-/// Limits the memory that uploads take while they arrive and are worked on.
-static UPLOADS: Semaphore = Semaphore::const_new(4);
-/// How long an upload may take, including the wait for its turn.
-const UPLOAD_TIMEOUT: Duration = Duration::from_secs(5 * 60);
+/// The bytes that uploads may take while they arrive and are worked on.
+static UPLOADS: Semaphore = Semaphore::const_new(4 * UPLOAD_BYTES_MAX);
 
 /// The fields of a posted form. Any of them may be a password.
 pub(crate) struct PostedForm {
@@ -61,8 +57,7 @@ impl<S: Sync> FromRequest<S> for PostedForm {
 
     async fn from_request(request: Request, _: &S) -> Result<Self, ErrorPage> {
         require_same_origin(request.headers())?;
-        let read = tokio::time::timeout(UPLOAD_TIMEOUT, Self::read(request));
-        Ok(read.await.map_err(too_long)??)
+        Ok(Self::read(request).await?)
     }
 }
 
@@ -97,7 +92,11 @@ impl PostedForm {
             _turn: if is_short {
                 None
             } else {
-                UPLOADS.acquire().await.ok()
+                let bytes = length.unwrap_or(u64::MAX).min(UPLOAD_BYTES_MAX as u64);
+                UPLOADS
+                    .acquire_many(bytes.try_into().unwrap_or(u32::MAX))
+                    .await
+                    .ok()
             },
         };
         if kind.is_some_and(|kind| kind.as_bytes().starts_with(b"multipart/")) {

@@ -47,6 +47,7 @@ pub(super) fn clean(mut rest: Rest) -> Result<Picture, Unfit> {
         bytes,
         size,
         orientation: Orientation::NoTransforms,
+        is_sequential: true,
     })
 }
 

@@ -27,7 +27,8 @@ const SCANS_MAX: usize = 100;
 
 pub(super) fn clean(mut rest: Rest) -> Result<Picture, Unfit> {
     rest.take(2)?;
-    let mut body = Vec::with_capacity(rest.0.len());
+    let mut body = Vec::with_capacity(rest.0.len() + 64);
+    let mut is_sequential = true;
     let (mut jfif, mut orientation, mut size, mut scans) = (None, None, None, 0);
     loop {
         let marker = next_marker(&mut rest, scans == 0)?;
@@ -39,6 +40,7 @@ pub(super) fn clean(mut rest: Rest) -> Result<Picture, Unfit> {
         match marker {
             BASELINE..=PROGRESSIVE if size.is_none() => {
                 size = Some(frame_size(Rest(content))?);
+                is_sequential = marker != PROGRESSIVE;
                 write(&mut body, marker, content);
             }
             SCAN if size.is_some() && scans < SCANS_MAX => {
@@ -71,9 +73,12 @@ pub(super) fn clean(mut rest: Rest) -> Result<Picture, Unfit> {
     if let Some(exif) = exif_of(orientation) {
         write(&mut bytes, APP1, &[EXIF_MARK, &exif].concat());
     }
+    body.splice(..0, bytes);
+    body.extend([0xff, END]);
     Ok(Picture {
         format: Format::Jpeg,
-        bytes: [&bytes[..], &body, &[0xff, END]].concat(),
+        bytes: body,
+        is_sequential: is_sequential && scans == 1,
         size: size.filter(|_| scans > 0).ok_or(NO_PIXELS)?,
         orientation,
     })

@@ -14,7 +14,8 @@ const NEEDED: [&[u8; 4]; 14] = [
 ];
 
 pub(super) fn clean(mut rest: Rest) -> Result<Picture, Unfit> {
-    let mut bytes = rest.take(SIGNATURE.len())?.to_vec();
+    let mut bytes = Vec::with_capacity(rest.0.len() + 64);
+    bytes.extend(rest.take(SIGNATURE.len())?);
     let header = Chunk::next(&mut rest)?;
     if &header.name != b"IHDR" {
         return Err(DISORDERED);
@@ -38,15 +39,16 @@ pub(super) fn clean(mut rest: Rest) -> Result<Picture, Unfit> {
     write(&mut bytes, b"IEND", &[]);
     let orientation = orientation.unwrap_or(Orientation::NoTransforms);
     if let Some(exif) = exif_of(orientation) {
-        let body = bytes.split_off(behind_header);
-        write(&mut bytes, b"eXIf", &exif);
-        bytes.extend_from_slice(&body);
+        let mut chunk = Vec::new();
+        write(&mut chunk, b"eXIf", &exif);
+        bytes.splice(behind_header..behind_header, chunk);
     }
     Ok(Picture {
         format: Format::Png,
         bytes,
         size,
         orientation,
+        is_sequential: header.content.last() == Some(&0),
     })
 }
 

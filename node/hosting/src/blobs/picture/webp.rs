@@ -41,6 +41,7 @@ pub(super) fn clean(mut file: Rest) -> Result<Picture, Unfit> {
         bytes,
         size,
         orientation,
+        is_sequential: true,
     })
 }
 
