@@ -98,15 +98,14 @@ impl FinalBlock {
 
 /// The answer to [`Output::ServeBlocks`](crate::Output::ServeBlocks), as one encoded message: the
 /// part of the block stream from `offset` on. `blocks` are the final ones from `index` on,
-/// ascending without gaps; as many are taken from the iterator as one message holds.
+/// ascending without gaps; as many are taken from the iterator as fill `room` bytes.
 #[must_use]
 pub fn blocks_answer(
     index: u64,
     offset: u64,
     blocks: impl IntoIterator<Item = FinalBlock>,
-    limits: &Limits,
+    room: usize,
 ) -> Bytes {
-    let room = limits.message_room();
     let mut skip = usize::try_from(offset).unwrap_or(usize::MAX);
     let mut bytes = Vec::new();
     for block in blocks {

@@ -10,6 +10,7 @@ use crate::block::Block;
 use crate::certificate::{BlockHeader, Certificate};
 use crate::crypto::{Scheme, Signer};
 use crate::event::ForkProof;
+use crate::flow::Topic;
 use crate::id::{ClusterId, Digest, NodeIndex, PublicKey, Timestamp};
 use crate::install::{Install, InstallProgress};
 use crate::limits::{Limits, Pace};
@@ -17,6 +18,7 @@ use crate::message::VerifiedMessage;
 use crate::ordering::Ordering;
 use crate::roster::Roster;
 use crate::snapshot::StateQuestion;
+use crate::standing::{Pulse, Standing};
 
 /// The configuration that a core is given once.
 #[derive(Debug, Clone)]
@@ -76,6 +78,15 @@ pub enum Input {
         from: PublicKey,
         /// The message, its signatures checked.
         message: VerifiedMessage,
+    },
+    /// What was read for an [`Output::ServeBlocks`] or an [`Output::ServeState`].
+    Answer {
+        /// Who asked.
+        to: PublicKey,
+        /// What about.
+        topic: Topic,
+        /// An encoded [`Message`](crate::message::Message).
+        message: Bytes,
     },
     /// The time of the last [`Output::WakeAt`] has come.
     Wake,
@@ -166,7 +177,7 @@ pub enum Output {
         /// A [`Record::number`].
         through: u64,
     },
-    /// Read the final blocks from this one on, and send the peer what
+    /// Read the final blocks from this one on, and give an [`Input::Answer`] with what
     /// [`message::blocks_answer`](crate::message::blocks_answer) makes of them.
     ServeBlocks {
         /// Who asks.
@@ -175,6 +186,8 @@ pub enum Output {
         index: u64,
         /// How many bytes of the answer the peer has.
         offset: u64,
+        /// How many bytes of blocks the answer may hold.
+        room: usize,
     },
     /// A member that makes no events asks this node to submit a transaction. Validate it as
     /// untrusted input, and submit it if it passes.
@@ -184,7 +197,7 @@ pub enum Output {
         /// At most [`ENTRUSTED_BYTES_MAX`](crate::ENTRUSTED_BYTES_MAX) bytes.
         transaction: Bytes,
     },
-    /// Answer the peer's question with a
+    /// Give an [`Input::Answer`] with a
     /// [`StateAnswer`](crate::snapshot::StateAnswer).
     ServeState {
         /// Who asks.
@@ -377,7 +390,7 @@ pub struct Summary {
     pub known: Vec<Option<u64>>,
     /// Nodes proven to have forked.
     pub forked: Vec<NodeIndex>,
-    /// When each node was last heard of; `None` for never.
+    /// When each node was last heard, directly or through others; `None` for never.
     pub last_heard: Vec<Option<Timestamp>>,
     /// The last block that each node has said it has signed.
     pub signed: Vec<u64>,
@@ -385,6 +398,10 @@ pub struct Summary {
     pub own_time: Timestamp,
     /// The last summary from each peer, whether it votes or not.
     pub contacts: BTreeMap<PublicKey, Contact>,
+    /// The same for the peers that only others hear.
+    pub heard_of: BTreeMap<PublicKey, Contact>,
+    /// What [`Summary::standing`] goes by.
+    pub pulse: Pulse,
     /// The fork proofs that this node has.
     pub proofs: Vec<ForkProof>,
     /// The last block put out for execution.
@@ -396,6 +413,14 @@ pub struct Summary {
     /// Whether this node makes no events: it diverged, or its disk was older
     /// than what it had sent in this epoch.
     pub stopped: bool,
+}
+
+impl Summary {
+    /// How the federation and this node are doing at this time.
+    #[must_use]
+    pub fn standing(&self, now: Timestamp) -> Standing {
+        self.pulse.standing(&self.last_heard, now)
+    }
 }
 
 /// The signer as a core holds it.

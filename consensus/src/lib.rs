@@ -35,7 +35,7 @@
 //!
 //! - A node that was away catches up in one of three ways: from events of the same epoch, final
 //!   blocks with their certificates, or the state of a seal that a quorum has signed
-//!   ([`snapshot`]).
+//!   ([`snapshot`]). All three share one [`flow`] control.
 //!
 //! - A sole voter may have standbys, one of which can take over ([`recovery`]).
 //!
@@ -56,6 +56,7 @@ pub mod event;
 pub mod explain;
 mod final_block;
 mod finality;
+pub mod flow;
 mod fork;
 mod id;
 mod install;
@@ -73,6 +74,7 @@ pub mod recovery;
 mod repair;
 mod roster;
 pub mod snapshot;
+mod standing;
 mod take_over;
 mod tally;
 mod verify;
@@ -98,6 +100,7 @@ pub use limits::{ENTRUSTED_BYTES_MAX, Limits, Pace};
 pub use message::{Message, VerifiedMessage};
 pub use ordering::{OrderRule, Ordering, Profile};
 pub use roster::{MEMBER_NAME_BYTES_MAX, ROSTER_MEMBERS_MAX, Roster, RosterError, RosterMember};
+pub use standing::{Behind, Pulse, SILENCE_MAX, Standing};
 pub use verify::Verifier;
 
 #[cfg(test)]

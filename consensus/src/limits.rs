@@ -9,6 +9,8 @@ use crate::roster::ROSTER_MEMBERS_MAX;
 
 /// Nanoseconds in a millisecond.
 pub(crate) const MILLISECOND: u64 = 1_000_000;
+/// Nanoseconds in a second.
+pub(crate) const SECOND: u64 = 1_000 * MILLISECOND;
 
 /// Bounds on sizes and counts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -105,7 +107,7 @@ pub const ENTRUSTED_BYTES_MAX: usize = 4096;
 /// fields, parents of 42 bytes each, and the signature.
 pub(crate) const EVENT_OVERHEAD_BYTES_MAX: usize = 256 + 128 * 42;
 /// Bytes of a message apart from its events.
-const MESSAGE_OVERHEAD_BYTES: usize = 64;
+pub(crate) const MESSAGE_OVERHEAD_BYTES: usize = 64;
 
 const _: () = assert!(Limits::STANDARD.fit_together());
 
@@ -138,7 +140,8 @@ pub struct Pace {
     pub min_event_interval: u64,
     /// The shortest wait for live nodes once a quorum is there.
     pub hold_min: u64,
-    /// The longest wait for live nodes once a quorum is there.
+    /// The longest wait for live nodes that are near. Where a quorum takes longer than half of this,
+    /// the others are given half of that time again.
     pub hold_max: u64,
     /// How long an own block signature waits for the next own event, to go with
     /// it, if one is expected.
@@ -155,6 +158,13 @@ pub struct Pace {
     /// A number of blocks. A node that is further behind installs a sealed state if it can, even if
     /// peers still have the blocks. Use `u64::MAX` to fetch all blocks that peers keep.
     pub snapshot_gap: u64,
+}
+
+impl Pace {
+    /// The longest wait before a peer is asked again for what a voter needs.
+    pub(crate) fn request_longest(&self) -> u64 {
+        16 * self.request_retry
+    }
 }
 
 impl Default for Pace {

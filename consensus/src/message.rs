@@ -9,13 +9,15 @@ use bytes::Bytes;
 use crate::certificate::{Certificate, signing_bytes};
 use crate::crypto::Scheme;
 use crate::event::{Event, EventProblem, ForkProof};
-use crate::id::{Digest, NodeIndex, Signature};
+use crate::flow::{Topic, Transfer};
+use crate::id::{Digest, NodeIndex, PublicKey, Signature};
 use crate::interface::EpochStart;
+use crate::roster::ROSTER_MEMBERS_MAX;
 use crate::snapshot::{StateAnswer, StateQuestion};
 
 mod encoding;
 
-pub use self::encoding::{decode, decode_shared};
+pub use self::encoding::{decode, decode_shared, travels_alone};
 pub use crate::final_block::blocks_answer;
 
 /// The format version of messages made here.
@@ -51,6 +53,24 @@ pub enum Message {
     Forwarded(Vec<Bytes>),
     /// The certificate of the latest recovery block. It is checked where it is used.
     Recovery(Box<Certificate>),
+    /// A step in the transfer of an answer. What it carries is checked when it is complete.
+    Transfer(Topic, Transfer),
+    /// The peers that the sender hears directly.
+    Heard(Vec<Heard>),
+}
+
+/// The most peers that one [`Message::Heard`] names: the voters, and as many standbys.
+pub(crate) const HEARD_MAX: usize = 2 * ROSTER_MEMBERS_MAX;
+
+/// A peer that the sender hears.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Heard {
+    /// The peer's key.
+    pub peer: PublicKey,
+    /// The age of its last summary.
+    pub ms_ago: u32,
+    /// The last final block in that summary.
+    pub final_index: u64,
 }
 
 /// A summary of a node's progress.
@@ -178,6 +198,8 @@ impl Message {
             | Self::BlocksGone(_)
             | Self::StateRequest(_)
             | Self::State(_)
+            | Self::Transfer(..)
+            | Self::Heard(_)
             | Self::Forwarded(_) => 0,
         }
     }
@@ -227,6 +249,8 @@ impl Message {
             | Self::BlocksGone(_)
             | Self::StateRequest(_)
             | Self::State(_)
+            | Self::Transfer(..)
+            | Self::Heard(_)
             | Self::Forwarded(_)
             | Self::Recovery(_) => {}
         }
@@ -251,6 +275,8 @@ impl Message {
             | Self::BlocksGone(_)
             | Self::StateRequest(_)
             | Self::State(_)
+            | Self::Transfer(..)
+            | Self::Heard(_)
             | Self::Forwarded(_)
             | Self::Recovery(_) => true,
         };

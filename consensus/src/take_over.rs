@@ -33,19 +33,19 @@ use self::plan::Plan;
 use self::poll::Poll;
 use crate::certificate::{BlockHeader, Certificate, RosterStep};
 use crate::crypto::Scheme;
+use crate::flow::{Flows, Topic};
 use crate::id::{ClusterId, Digest, PublicKey, Timestamp};
 use crate::install::{Install, InstallProgress};
 use crate::limits::{Limits, Pace};
 use crate::roster::Roster;
 use crate::snapshot::{StateAnswer, StateProblem, StateQuestion};
 
-/// Doublings of [`Pace::request_retry`] until an answer of a few kilobytes is
-/// not waited for any more: a second.
+/// Doublings of [`Pace::request_retry`] until the next peer is asked for a list: a second.
 const ANSWER_TIMEOUT: u32 = 4;
-/// Doublings of [`Pace::request_retry`] until a chunk is not waited for any
-/// more: four seconds, and twice that after each one that did not come.
+/// Doublings of [`Pace::request_retry`] until others may be asked for a chunk: four seconds, and twice
+/// that after each one that did not begin.
 const CHUNK_TIMEOUT: u32 = 6;
-/// Further doublings at most: the slowest link that brings a chunk has 13 kB/s.
+/// Further doublings at most.
 const CHUNK_MISSES_MAX: u32 = 4;
 
 /// Where this node stands, and by which rules.
@@ -61,6 +61,7 @@ pub(crate) struct Ground<'a> {
     /// Peers outside the roster that may be asked, too.
     pub(crate) helpers: &'a [PublicKey],
     pub(crate) pinned: &'a [Digest],
+    pub(crate) flows: &'a Flows,
     /// The last block that it has, or is about to have.
     pub(crate) floor: u64,
     pub(crate) now: Timestamp,
@@ -71,6 +72,11 @@ pub(crate) struct Ground<'a> {
 impl Ground<'_> {
     fn later(&self, doublings: u32) -> Timestamp {
         self.now.after(self.pace.request_retry << doublings)
+    }
+
+    /// Whether an answer of the peer has begun to arrive.
+    fn is_answering(&self, peer: &PublicKey) -> bool {
+        self.flows.arriving(peer, Topic::State).is_some()
     }
 }
 
@@ -147,6 +153,14 @@ impl TakeOver {
         matches!(&self.phase, Phase::Running(plan) if plan.installs())
     }
 
+    /// How many bytes of the state have yet to arrive, while its chunks are fetched.
+    pub(crate) fn bytes_left(&self, flows: &Flows) -> Option<u64> {
+        match &self.phase {
+            Phase::Running(plan) => plan.bytes_left(flows),
+            Phase::Idle | Phase::Asking(_) => None,
+        }
+    }
+
     /// What to ask now, and when to check again.
     pub(crate) fn due(&mut self, ground: Ground<'_>) -> Due {
         if let Phase::Running(plan) = &self.phase
@@ -185,7 +199,12 @@ impl TakeOver {
         let asked: BTreeSet<_> = others.difference(&self.liars).copied().collect();
         let ask = |&peer: &PublicKey| (peer, StateQuestion::Offers);
         let questions = asked.iter().map(ask).collect();
-        let poll = Poll::new(asked, ground.later(ANSWER_TIMEOUT));
+        let slowest = asked
+            .iter()
+            .map(|peer| 2 * ground.flows.patience(peer))
+            .max();
+        let until = ground.now.after(slowest.unwrap_or(0));
+        let poll = Poll::new(asked, until.max(ground.later(ANSWER_TIMEOUT)));
         let until = poll.until();
         self.phase = Phase::Asking(poll);
         Due {

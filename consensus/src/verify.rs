@@ -142,6 +142,8 @@ impl Verifier {
             | Message::BlocksGone(_)
             | Message::StateRequest(_)
             | Message::State(_)
+            | Message::Transfer(..)
+            | Message::Heard(_)
             | Message::Forwarded(_)
             | Message::Recovery(_) => {}
         }

@@ -36,7 +36,12 @@ pub(crate) fn open(config: &Config) -> Result<Shelf, RunError> {
 
 /// Serves pieces of files to the other nodes.
 pub(crate) fn pieces(shelf: Shelf) -> ReadPiece {
-    Arc::new(move |digest, offset| shelf.piece(digest, offset, PIECE_BYTES).ok())
+    Arc::new(move |digest, offset, length| {
+        let length = Some(length as usize).filter(|it| (1..PIECE_BYTES).contains(it));
+        shelf
+            .piece(digest, offset, length.unwrap_or(PIECE_BYTES))
+            .ok()
+    })
 }
 
 /// Starts hosting, and adds the database's alerts to the gateway's status.

@@ -12,8 +12,8 @@ use dctrl_control::{Operation, VaultCommand, operate};
 use dctrl_engine::{crash_report::CrashReport, stopping::UNSTOPPED};
 use dctrl_host::process::{log_through, write_manual};
 use dctrl_node::{RunError, WorkerKind, damage, exit, lightning, run, run_worker, shutdown};
-use dctrl_recovery::{backup, db};
-use dctrl_settings::home::SettingsArg;
+use dctrl_recovery::{Step, backup, db, moving};
+use dctrl_settings::{Config, home::SettingsArg};
 use dctrl_telemetry::{Journal, Redacting};
 
 /// One node of a DCTRL federation.
@@ -64,6 +64,33 @@ enum Command {
         /// Go ahead. Without this flag, the command only prints what would happen.
         #[arg(long)]
         yes: bool,
+        #[command(flatten)]
+        config: SettingsArg,
+    },
+    /// Take this running node's seat back from a copy of it.
+    Reclaim {
+        /// Go ahead. Without this flag, the command only prints what would happen.
+        #[arg(long)]
+        yes: bool,
+        #[command(flatten)]
+        config: SettingsArg,
+    },
+    /// Give this running node a new key. It keeps its data and its duties.
+    NewKey {
+        /// Go ahead. Without this flag, the command only prints what would happen.
+        #[arg(long)]
+        yes: bool,
+        #[command(flatten)]
+        config: SettingsArg,
+    },
+    /// Stop this node for good, and write the file from which another computer goes on.
+    Move {
+        /// The folder for that file, such as a USB drive.
+        #[arg(required_unless_present = "undo")]
+        folder: Option<PathBuf>,
+        /// Let the node run on this computer again.
+        #[arg(long, conflicts_with = "folder")]
+        undo: bool,
         #[command(flatten)]
         config: SettingsArg,
     },
@@ -321,6 +348,10 @@ fn print_operation(config: &SettingsArg, operation: Operation) -> anyhow::Result
     Ok(())
 }
 
+fn move_node(config: &Config, folder: Option<PathBuf>) -> anyhow::Result<String> {
+    folder.map_or_else(|| moving::undo(config), |it| moving::leave(config, &it))
+}
+
 /// Runs a node. A new server shows the set-up wizard first.
 async fn run_node(config: &SettingsArg, ports: dctrl_setup::Ports) -> anyhow::Result<()> {
     dctrl_node::memory::trim_after_large_jobs();
@@ -328,6 +359,11 @@ async fn run_node(config: &SettingsArg, ports: dctrl_setup::Ports) -> anyhow::Re
         return Ok(());
     }
     let config = config.load()?;
+    if matches!(Step::read(&config), Some(Step::Moved { .. })) {
+        // This is no failure, so that a service manager leaves the node stopped.
+        tracing::warn!("{}", moving::MOVED);
+        return Ok(());
+    }
     CrashReport::in_folder(&config.log.dir).watch();
     if damage::was_found(&config) && !dctrl_setup::rescue(&config, shutdown()).await? {
         return Ok(());
@@ -356,6 +392,13 @@ async fn perform(command: Command) -> anyhow::Result<()> {
         Command::ConfirmTime { yes, config } => {
             print_operation(&config, Operation::ConfirmTime { is_sure: yes })?
         }
+        Command::Reclaim { yes, config } => {
+            print_operation(&config, Operation::Reclaim { is_sure: yes })?
+        }
+        Command::NewKey { yes, config } => {
+            print_operation(&config, Operation::NewKey { is_sure: yes })?
+        }
+        Command::Move { folder, config, .. } => print!("{}", move_node(&config.load()?, folder)?),
         Command::Backup {
             folder,
             config,

@@ -3,6 +3,7 @@
 
 mod address;
 mod backups;
+mod new_key;
 
 use std::{
     sync::Arc,
@@ -146,6 +147,8 @@ impl Operations {
             Operation::Rejoin(link) => return Ok(self.rejoin(&link)?.text + "\n"),
             Operation::Restart => return Ok(self.restarting(String::new()).text),
             Operation::ConfirmTime { is_sure } => return Ok(self.confirm_time(is_sure)? + "\n"),
+            Operation::NewKey { is_sure } => return self.new_key(is_sure),
+            Operation::Reclaim { is_sure } => (plan::reclaim(&self.gateway)?, is_sure),
             Operation::TakeOver { is_sure } => (self.take_over()?, is_sure),
             Operation::Rewind { is_sure } => (plan::rewind(&self.config, &self.gateway)?, is_sure),
         };
@@ -165,8 +168,14 @@ impl Operations {
         Ok(format!("{}\n\n{end}\n", plan.lines.join("\n")))
     }
 
+    /// Carries out the steps that wait for other nodes, until the task is aborted.
+    pub(crate) async fn finish_steps(self: Arc<Self>) {
+        self.finish_restore().await;
+        self.finish_new_key().await;
+    }
+
     /// Lets a restored sole voter go on as soon as its standbys have nothing more for it.
-    pub(crate) async fn finish_restore(self: Arc<Self>) {
+    async fn finish_restore(&self) {
         while Step::read(&self.config) == Some(Step::Restored) {
             tokio::time::sleep(Duration::from_secs(1)).await;
             if let Some(plan) = self.take_over().ok().filter(|plan| plan.is_certain)
@@ -278,7 +287,8 @@ impl Operations {
     }
 
     fn may_rejoin(&self) -> bool {
-        let is_cut_off = |id: &str| ["shut-out", "quorum", "seat", "joining"].contains(&id);
+        let is_cut_off =
+            |id: &str| ["shut-out", "retired", "quorum", "seat", "joining"].contains(&id);
         (self.gateway.live)()
             .incidents
             .iter()
@@ -319,11 +329,7 @@ impl Operations {
                 serde_json::to_vec_pretty(&welcome.genesis)?,
             )?;
         }
-        if !config.gossip.join {
-            let mut draft = Draft::open(&config.file)?;
-            draft.set("gossip.join", true);
-            draft.save(&config.file)?;
-        }
+        self.allow_another_key()?;
         home::save_key(&next, &dctrl_recovery::next_key(config))?;
         Pending::save(config, invitation, &welcome)?;
         Step::Rejoin.write(config)?;
@@ -331,6 +337,16 @@ impl Operations {
             "operations-tell-code-to-person",
             code = welcome.request.code()
         )))
+    }
+
+    /// Lets the node start with a key that the genesis does not name.
+    fn allow_another_key(&self) -> anyhow::Result<()> {
+        if !self.config.gossip.join {
+            let mut draft = Draft::open(&self.config.file)?;
+            draft.set("gossip.join", true);
+            draft.save(&self.config.file)?;
+        }
+        Ok(())
     }
 
     fn perform(&self, change: Change) -> anyhow::Result<Changed> {

@@ -142,6 +142,7 @@ struct Node {
     damage: scrub::Findings,
     chains: Chains,
     waiting_for: WaitingFor,
+    ousted: Arc<Mutex<Option<dctrl_api::Ousted>>>,
 }
 
 /// A running node whose API and pages are not open yet.
@@ -197,6 +198,7 @@ impl Node {
             store,
             damage: scrub::Findings::default(),
             waiting_for: WaitingFor::default(),
+            ousted: Arc::default(),
         })
     }
 
@@ -310,6 +312,7 @@ impl Node {
             state_every_s: self.config.store.state_every_s,
             core: self.core_config(),
             identity: self.identity.clone(),
+            disk: Disk::new(&self.config.data, &self.config.key),
             space: self.disk_space.space(),
         })
     }
@@ -342,6 +345,7 @@ impl Node {
             cluster: self.membership.cluster,
             disk: Disk::new(&self.config.data, &self.config.key),
             instance: self.instance,
+            ousted: self.ousted.clone(),
         }
     }
 
@@ -372,6 +376,7 @@ impl Node {
             peers,
             encrypted: true,
             check_threads: self.config.check.threads,
+            label: Vec::new(),
         })
     }
 
@@ -453,6 +458,7 @@ impl Node {
             damage: self.damage.clone(),
             waiting_for: self.waiting_for.clone(),
             chains: self.chains.clone(),
+            ousted: self.ousted.clone(),
         };
         Gateway {
             store: self.store.clone(),

@@ -38,6 +38,7 @@ changes! {
     4 OnlyWhatCanBeDelivered: "A machine that leaves an order unanswered takes no more, and a slot that fails twice in a row goes off sale."
     4 QuotesHoldNothing: "A unit is held only once its price is paid or on its way, and unpaid quotes give way when it is gone."
     4 MachineIncidents: "The people in charge of a machine are told when something stops working, and when it works again."
+    4 SideChainsFollowNodes: "A side chain goes on with the new keys, disks and successors of its nodes."
 }
 
 impl Change {

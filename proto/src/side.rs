@@ -15,13 +15,31 @@ pub const READINGS_MAX: usize = 100;
 /// How long a side chain action stays valid after it is signed.
 pub const LIFE_MS: u64 = 600_000;
 
-/// The identity of a federation's side chain with this name.
+/// The identity of a federation's side chain with this name, or of one of its terms.
 #[must_use]
 pub fn id(cluster: &[u8], name: &str) -> [u8; 32] {
     hash(&[b"dctrl/side-chain/1\0", cluster, name.as_bytes()])
 }
 
-/// The key of an anchor's row.
+/// The name of one term of a side chain, which its blocks, anchors and folder go by.
+#[must_use]
+pub fn term_name(name: &str, term_ms: u64) -> String {
+    match term_ms {
+        0 => name.to_owned(),
+        _ => format!("{name}.{term_ms}"),
+    }
+}
+
+/// When a term of the side chain `name` began, if `term` is one of them.
+#[must_use]
+pub fn term_ms(name: &str, term: &str) -> Option<u64> {
+    match term.strip_prefix(name)? {
+        "" => Some(0),
+        rest => rest.strip_prefix('.')?.parse().ok(),
+    }
+}
+
+/// The key of an anchor's row, by the name of its term.
 #[must_use]
 pub fn anchor_key(name: &str, height: u64) -> String {
     format!("anchor/{name}/{height:020}")
@@ -40,7 +58,16 @@ pub fn body(chain: &[u8], name: &str, now_ms: u64, payload: &impl Message) -> Ve
     body.encode_to_vec()
 }
 
+/// For how long a reading can be listed.
+pub const KEPT_MS: u64 = 90 * 24 * 60 * 60 * 1000;
+
 impl SideChain {
+    /// The name of the present term.
+    #[must_use]
+    pub fn term(&self) -> String {
+        term_name(&self.name, self.term_ms)
+    }
+
     /// A node's gossip endpoint for this side chain, given its main gossip `endpoint`.
     #[must_use]
     pub fn endpoint(&self, endpoint: &str) -> Option<String> {

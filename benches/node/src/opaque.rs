@@ -120,6 +120,7 @@ fn network(config: &Arguments, me: NodeIndex, zap: Zap) -> Network {
         encrypted: !config.no_encrypt,
         // Four nodes share the cores; one thread checks larger batches.
         check_threads: 1,
+        label: Vec::new(),
     }
 }
 

@@ -7,7 +7,7 @@ use crate::emit::{Busy, Decision, Front};
 use crate::event::{Event, EventHeader, ParentRef, PayloadDigest};
 use crate::id::{Digest, NodeIndex, Timestamp};
 use crate::interface::{Output, RefusalReason};
-use crate::ordering::{OrderRule, Profile};
+use crate::ordering::Profile;
 use crate::record::Entry;
 
 /// How many layers beyond its last work a node completes, so that a liar's empty events keep nobody busy.
@@ -41,12 +41,15 @@ impl Core {
         let pool = !sealed && !self.pool.is_empty();
         let payload = !sealed && !self.epoch.order.payload().is_empty();
         let uncertified = self.finality.is_uncertified();
+        let front = Front::of(&self.epoch.dag, me, self.epoch.forkers);
+        if front.has_quorum() {
+            self.epoch.emit.quorum_reached(self.now);
+        }
+        let unordered = payload && self.unordered(&front, |_| false);
         if !pool && !payload && !uncertified {
-            self.complete_layer(me);
+            self.complete_layer(me, &front);
             return None;
         }
-        let front = Front::of(&self.epoch.dag, me, self.epoch.forkers);
-        let unordered = payload && self.unordered(&front, |_| false);
         let busy = Busy {
             pool,
             unordered,
@@ -71,13 +74,10 @@ impl Core {
         }
     }
 
-    /// Before it rests, a node joins a layer or round that others have begun. Direct order dates a block by
-    /// its judges, so a half-filled one would give its old time to the first request after a quiet period.
-    fn complete_layer(&mut self, me: NodeIndex) {
-        if self.config.ordering.order != OrderRule::Direct {
-            return;
-        }
-        let front = Front::of(&self.epoch.dag, me, self.epoch.forkers);
+    /// Before it rests, a node joins a layer or round that others have begun. The next request then
+    /// begins a new layer, and does not spend a message delay on filling this one. With direct order,
+    /// it would also be dated by this one's judges.
+    fn complete_layer(&mut self, me: NodeIndex, front: &Front) {
         let round = |slot| self.epoch.election.round_of(&self.epoch.dag, slot);
         let lags = match self.config.ordering.profile {
             Profile::Layered => front.lags(),
@@ -85,8 +85,19 @@ impl Core {
         };
         if lags && front.next_layer() < self.epoch.completes_until {
             self.epoch.emit.created(self.now, None);
-            self.create(me, &front, true);
+            self.create(me, front, true);
         }
+    }
+
+    /// Whether something waits for a block to become final.
+    pub(super) fn has_work(&self) -> bool {
+        let epoch = &self.epoch;
+        let is_pending = |slot: &Slot| {
+            !epoch.covered.contains(slot)
+                && !epoch.forkers.contains(epoch.dag.vertex(*slot).creator())
+        };
+        let is_ordering = epoch.me().is_some() && epoch.order.payload().iter().any(is_pending);
+        is_ordering || !self.pool.is_empty() || self.finality.is_uncertified()
     }
 
     /// Whether a transaction is in the graph that has no position in the order,
@@ -231,7 +242,7 @@ mod tests {
     #[test]
     fn a_node_without_work_joins_only_the_layers_just_after_its_last_work() {
         let mut core = alone(Limits::STANDARD);
-        (core.config.ordering.order, core.sure) = (OrderRule::Direct, true);
+        core.sure = true;
         let header = EventHeader {
             anchor: core.epoch.start.anchor,
             epoch: 0,

@@ -19,6 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 
+use super::serve::EVENTS;
 use super::{Core, Stop, Unsent};
 use crate::certificate::BlockHeader;
 use crate::crypto::sha256;
@@ -62,6 +63,8 @@ pub(super) struct Epoch {
     pub(super) last_heard: Vec<Option<Timestamp>>,
     /// The last block that each says it has signed; for people only.
     pub(super) signed: Vec<u64>,
+    /// For each member: up to which block own signatures were sent again, and since when.
+    pub(super) signatures_resent: Vec<(u64, Timestamp)>,
     /// When each member may entrust a transaction to this node again.
     pub(super) entrusts_at: Vec<Timestamp>,
     /// When to check again for parents that must be asked for by id.
@@ -109,6 +112,7 @@ impl Epoch {
             own_synced: 0,
             last_heard: vec![None; members],
             signed: vec![0; members],
+            signatures_resent: vec![(0, Timestamp(0)); members],
             entrusts_at: vec![Timestamp(0); members],
             ids_at: None,
             early: Early::new(members),
@@ -269,7 +273,12 @@ impl Core {
             .retain(|(_, unsent)| matches!(unsent, Unsent::Signature(_)));
         self.finality
             .begin(self.epoch.me(), self.epoch.roster(), same);
-        self.catch_up.begin(self.epoch.roster());
+        let roster = self.epoch.roster();
+        let is_known =
+            |peer: &_| roster.index_of(peer).is_some() || self.contacts.contains_key(peer);
+        self.catch_up.begin(epoch, roster, is_known);
+        self.flows.retain(is_known);
+        self.flows.drop_rivals(EVENTS, false);
         if self.stop == Some(Stop::Amnesia) {
             // What this node sent and forgot belongs to the epoch that ended;
             // whether it was in this one too, a quorum must say.

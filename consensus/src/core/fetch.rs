@@ -6,11 +6,12 @@
 
 use super::epoch::fetched_digest;
 use super::{Core, Stop};
-use crate::catch_up::Requester;
+use crate::catch_up::{BLOCKS, Next, Requester};
 use crate::certificate::Certificate;
 use crate::final_block::{BlockProblem, FinalBlock};
+use crate::flow::Topic;
 use crate::id::{PublicKey, Timestamp};
-use crate::interface::{Output, Recipient, RefusalReason};
+use crate::interface::{Output, RefusalReason};
 use crate::message::{BlockRequest, Blocks, Message};
 
 impl Core {
@@ -43,21 +44,17 @@ impl Core {
             helpers: &helpers,
             key: &self.key,
             roster: self.epoch.roster(),
-            epoch: self.epoch.start.epoch,
             next,
             follows,
+            lacks_signers: next <= self.finality.executed() && self.lacks_signers(),
         };
-        let ask = self
-            .catch_up
-            .ask(requester, next, self.now, &self.config.pace);
-        if let Some(ask) = ask {
-            let request = BlockRequest {
-                index: ask.index,
-                offset: ask.offset,
-            };
-            self.send(Recipient::One(ask.peer), &Message::BlockRequest(request));
+        match (self.catch_up).next(requester, &self.flows, self.now, &self.config.pace) {
+            Next::Ask(peer, request) => {
+                self.ask(peer, BLOCKS, &Message::BlockRequest(request));
+                self.fetch_due()
+            }
+            Next::Wait(until) => until,
         }
-        self.catch_up.due(follows, self.now)
     }
 
     /// A peer wants blocks. The driver has them.
@@ -67,15 +64,13 @@ impl Core {
                 to,
                 index: request.index,
                 offset: request.offset,
+                room: self.answers.room(to, Topic::Blocks, &self.config.limits),
             });
         }
     }
 
     pub(super) fn fetched(&mut self, from: &PublicKey, part: &Blocks) {
-        if self
-            .catch_up
-            .take(from, part, self.now, &self.config.limits)
-        {
+        if self.catch_up.take(from, part, &mut self.flows) {
             self.use_fetched();
         }
     }
@@ -84,19 +79,14 @@ impl Core {
     pub(super) fn use_fetched(&mut self) {
         let idle = |core: &Self| core.fetching.is_none() && core.finality.executing().is_none();
         while idle(self) && !self.take_over.installs() {
-            let index = self.catch_up.index();
             let fault_bound = self.epoch.roster().fault_bound();
-            match self.catch_up.next_block(&self.config.limits, fault_bound) {
-                None => return,
-                Some(block) => {
-                    let used = block.and_then(|block| self.use_block(index, block));
-                    if let Err(problem) = used {
-                        let next = self.finality.final_index() + 1;
-                        self.catch_up.distrust(next, self.now, &self.config.pace);
-                        self.refuse(self.key, RefusalReason::Block(problem));
-                        return;
-                    }
-                }
+            let next = self.catch_up.next_block(&self.config.limits, fault_bound);
+            let Some((peer, index, block)) = next else {
+                return;
+            };
+            if let Err(problem) = block.and_then(|block| self.use_block(index, block)) {
+                self.catch_up.distrust(&peer, self.now, &mut self.flows);
+                self.refuse(peer, RefusalReason::Block(problem));
             }
         }
     }

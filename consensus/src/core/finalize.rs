@@ -167,6 +167,10 @@ impl Core {
         // Behind the certificate, so that one batch holds both.
         self.record(&Entry::Final(header.index));
         self.progressed();
+        self.moved_at = Some(self.now);
+        if self.lag.is_some() {
+            self.note_lag();
+        }
         self.turn(&header, recovery);
     }
 

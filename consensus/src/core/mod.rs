@@ -5,7 +5,7 @@
 //! blocks), `epoch` (seals), `fetch` (blocks of peers), `serve` (summaries,
 //! requests, answers), `entrust` (transactions of those who make no events),
 //! `take_over` (the state of a seal), `view` (a window for people), `restore`
-//! (the log), `standby` (nodes without a vote, and recoveries).
+//! (the log), `transfer` (long answers), `health` (who is up), `standby` (nodes without a vote, and recoveries).
 
 mod create;
 mod entrust;
@@ -13,11 +13,13 @@ mod epoch;
 mod fetch;
 mod finalize;
 mod graph;
+mod health;
 mod receive;
 mod restore;
 mod serve;
 mod standby;
 mod take_over;
+mod transfer;
 mod view;
 
 use std::collections::{BTreeMap, VecDeque};
@@ -28,6 +30,7 @@ use crate::certificate::Certificate;
 use crate::crypto::Signer;
 use crate::event::{Event, PayloadDigest};
 use crate::finality::Finality;
+use crate::flow::{Answers, Flows};
 use crate::id::{NodeIndex, PublicKey, Timestamp};
 use crate::interface::{
     BoxedSigner, Config, Contact, EpochStart, Executed, Input, Output, Recipient, Record,
@@ -37,6 +40,7 @@ use crate::message::{BlockSignature, Message};
 use crate::pool::Pool;
 use crate::record::Entry;
 use crate::recovery::Announcement;
+use crate::standing::Lag;
 use crate::take_over::TakeOver;
 
 /// What waits for its record to be synced before it is sent.
@@ -70,6 +74,8 @@ pub struct Core {
     pool: Pool,
     catch_up: CatchUp,
     take_over: TakeOver,
+    flows: Flows,
+    answers: Answers,
     /// The certificate of the fetched block that is being executed.
     fetching: Option<Certificate>,
     stop: Option<Stop>,
@@ -84,6 +90,14 @@ pub struct Core {
     is_standby: bool,
     digest_kind: PayloadDigest,
     contacts: BTreeMap<PublicKey, Contact>,
+    /// The peers that only others hear, and when this node next says whom it hears.
+    heard_of: BTreeMap<PublicKey, Contact>,
+    tell_heard_at: Timestamp,
+    lag: Option<Lag>,
+    /// When the last block became final, or else the time of the first step.
+    moved_at: Option<Timestamp>,
+    /// Since when there has been work to do.
+    waiting_since: Option<Timestamp>,
     /// Until when a sole voter waits for its standbys after a start.
     start_wait: Option<Timestamp>,
     /// The latest recovery, and when it is announced next.
@@ -131,6 +145,8 @@ impl Core {
             pool: Pool::default(),
             catch_up: CatchUp::default(),
             take_over: TakeOver::default(),
+            flows: Flows::default(),
+            answers: Answers::default(),
             fetching: None,
             stop: None,
             question: None,
@@ -138,6 +154,11 @@ impl Core {
             is_standby: false,
             digest_kind: PayloadDigest::default(),
             contacts: BTreeMap::new(),
+            heard_of: BTreeMap::new(),
+            tell_heard_at: Timestamp(0),
+            lag: None,
+            moved_at: None,
+            waiting_since: None,
             start_wait: None,
             recovery: None,
             announce_at: Timestamp(0),
@@ -179,11 +200,13 @@ impl Core {
     /// Takes one input at this time and returns what is to be done, in order.
     pub fn step(&mut self, now: Timestamp, input: Input) -> Vec<Output> {
         self.now = self.now.max(now);
+        self.moved_at.get_or_insert(self.now);
         match input {
             Input::Submit(transaction) => self.submit(transaction),
             Input::SubmitAll(all) => all.into_iter().for_each(|one| self.submit(one)),
             Input::Entrust(transaction) => self.entrust(transaction),
             Input::Receive { from, message } => self.receive(from, message),
+            Input::Answer { to, topic, message } => self.reply(to, topic, message),
             Input::Wake => self.wake_at = None,
             Input::Persisted { through } => self.persisted(through),
             Input::Executed { index, outcome } => self.executed(index, outcome),
@@ -247,9 +270,11 @@ impl Core {
             forked: nodes()
                 .filter(|node| epoch.forkers.contains(*node))
                 .collect(),
-            last_heard: epoch.last_heard.clone(),
+            last_heard: self.last_heard(),
             signed: epoch.signed.clone(),
             contacts: self.contacts.clone(),
+            heard_of: self.heard_of.clone(),
+            pulse: self.pulse(),
             own_time: epoch
                 .me()
                 .and_then(|me| epoch.dag.tip(me))
@@ -312,7 +337,9 @@ impl Core {
         let own_due = self.create_due();
         let held_due = self.held_due();
         let serve_due = self.serve_due();
-        let due = [start_due, own_due, held_due, serve_due]
+        let pull_due = self.pull_due();
+        self.note_waiting();
+        let due = [start_due, own_due, held_due, serve_due, pull_due]
             .into_iter()
             .flatten()
             .min();
@@ -339,7 +366,10 @@ impl Core {
 
     fn send(&mut self, to: Recipient, message: &Message) {
         // A sole voter's standbys need neither its events nor its signatures.
-        let is_for_standbys = matches!(message, Message::Known(_) | Message::Recovery(_));
+        let is_for_standbys = matches!(
+            message,
+            Message::Known(_) | Message::Recovery(_) | Message::Heard(_)
+        );
         if to != Recipient::All || !self.is_alone() || is_for_standbys {
             self.out.push(Output::Send {
                 to,

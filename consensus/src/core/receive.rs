@@ -5,6 +5,9 @@ use crate::id::{NodeIndex, PublicKey};
 use crate::interface::Output;
 use crate::message::{BlockSignature, Known, Message, VerifiedMessage};
 
+/// For how many blocks beyond its last one a peer gets signatures, since it goes on meanwhile.
+const SIGNATURES_AHEAD: u64 = 4;
+
 impl Core {
     /// Blocks and states are served to whoever the transport lets in, since a node that
     /// joins is in no roster yet. Peers outside the roster are standbys.
@@ -19,6 +22,8 @@ impl Core {
                 return;
             }
             Message::Recovery(certificate) => return self.recovery_announced(*certificate),
+            Message::Transfer(topic, transfer) => return self.transfer(peer, topic, transfer),
+            Message::Heard(heard) => return self.note_heard(&heard),
             Message::Known(ref known) => self.note_contact(peer, known),
             _ => {}
         }
@@ -31,7 +36,7 @@ impl Core {
                 .into_iter()
                 .for_each(|event| self.accept(event, from)),
             Message::Known(known) => self.known(peer, from, &known),
-            Message::Request(request) => self.answer(from, &request),
+            Message::Request(request) => self.answer(peer, &request),
             Message::Signatures(signatures) => {
                 let own = signatures.iter().filter(|one| one.signer == from);
                 let signed = &mut self.epoch.signed[from.position()];
@@ -44,7 +49,11 @@ impl Core {
             Message::BlocksGone(gone) => self.blocks_gone(&peer, gone),
             Message::State(answer) => self.state_answered(&peer, answer),
             Message::Forwarded(transactions) => self.take_forwarded(transactions),
-            Message::BlockRequest(_) | Message::StateRequest(_) | Message::Recovery(_) => {}
+            Message::BlockRequest(_)
+            | Message::StateRequest(_)
+            | Message::Recovery(_)
+            | Message::Transfer(..)
+            | Message::Heard(_) => {}
         }
     }
 
@@ -59,20 +68,15 @@ impl Core {
             let answer = self.known_here(known.asks);
             self.send_member(from, &Message::Known(answer));
         }
-        if self.epoch.me().is_none() {
-            self.catch_up.is_offered(known.final_index, self.now);
-        }
         if known.epoch > here {
-            self.catch_up
-                .is_ahead(peer, known.epoch, self.now, &self.config.pace);
+            self.catch_up.is_ahead(peer, known.epoch, self.now);
             self.note_gap(known.final_index);
         }
         if known.epoch != here || known.counts.len() != self.epoch.roster().len() {
             return;
         }
         if known.final_index > self.finality.final_index() {
-            self.catch_up
-                .is_behind(peer, known.final_index, self.now, &self.config.pace);
+            self.catch_up.is_behind(peer, known.final_index, self.now);
         }
         self.epoch.repair.stated(from, &known.counts);
         self.prove_forks(from, &known.forked);
@@ -84,18 +88,29 @@ impl Core {
             self.epoch.confirmed.insert(from);
             self.sure |= self.epoch.confirmed.len() >= self.epoch.roster().quorum();
         }
-        let window = self.config.limits.signature_window;
-        let through = self
-            .finality
-            .signed()
-            .min(known.signed.saturating_add(window));
-        let count = self.config.limits.message_signatures_max;
-        let lacking = self
-            .finality
-            .own_above(here, known.final_index, through, count);
-        if !lacking.is_empty() {
-            self.send_member(from, &Message::Signatures(lacking));
+        self.resend_signatures(from, known);
+    }
+
+    /// Sends own signatures over the blocks that the peer has executed and cannot certify. Those that
+    /// may still be on their way are left out, because summaries come faster than a slow link answers.
+    fn resend_signatures(&mut self, peer: NodeIndex, known: &Known) {
+        let (sent, since) = &mut self.epoch.signatures_resent[peer.position()];
+        if self.now.since(*since) >= self.config.pace.request_longest() / 2 {
+            *sent = 0;
         }
+        let through = known.signed.saturating_add(SIGNATURES_AHEAD);
+        let lacking = self.finality.own_above(
+            self.epoch.start.epoch,
+            known.final_index.max(*sent),
+            through.min(self.finality.signed()),
+            self.config.limits.message_signatures_max,
+        );
+        let Some(last) = lacking.last() else { return };
+        if *sent <= known.final_index {
+            *since = self.now;
+        }
+        *sent = last.index;
+        self.send_member(peer, &Message::Signatures(lacking));
     }
 
     /// Sends a peer the proof of each fork that it does not know of.

@@ -8,9 +8,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::Core;
 use crate::crypto::sha256;
-use crate::id::{Digest, NodeIndex, Timestamp};
+use crate::event::Event;
+use crate::flow::{Topic, Worth};
+use crate::id::{Digest, NodeIndex, PublicKey, Timestamp};
 use crate::interface::Recipient;
-use crate::message::{Known, Message, Request};
+use crate::message::{Known, Message, Request, VerifiedMessage};
+
+/// All answers with ranges of events are rivals.
+pub(super) const EVENTS: (Topic, Option<u32>) = (Topic::Events, Some(0));
 
 impl Core {
     /// Something moved here: notify peers soon.
@@ -27,22 +32,20 @@ impl Core {
         if self.now >= self.summary_at {
             self.send_summary();
         }
-        let mut requests: BTreeMap<NodeIndex, Request> = BTreeMap::new();
-        self.request_ranges(&mut requests);
-        self.request_ids(&mut requests);
-        let epoch = self.epoch.start.epoch;
-        for (peer, request) in requests {
-            let request = Request { epoch, ..request };
-            self.send_member(peer, &Message::Request(request));
-        }
+        let ranges_at = self.request_ranges();
+        self.request_ids();
         let fetch_at = self.fetch_due();
         let take_over_at = self.take_over_due();
-        let wanted_at = [self.epoch.repair.next_at(), self.epoch.ids_at];
-        let wanted_at = wanted_at.into_iter().flatten().min();
-        [Some(self.summary_at), wanted_at, fetch_at, take_over_at]
-            .into_iter()
-            .flatten()
-            .min()
+        [
+            Some(self.summary_at),
+            ranges_at,
+            self.epoch.ids_at,
+            fetch_at,
+            take_over_at,
+        ]
+        .into_iter()
+        .flatten()
+        .min()
     }
 
     /// What this node reports about itself.
@@ -74,6 +77,7 @@ impl Core {
             self.send(Recipient::All, &Message::Known(known));
         }
         self.announce_recovery();
+        self.tell_heard();
         self.summary_at = self.now.after(self.summary_interval);
         let slowest = self.config.pace.idle_summary_interval;
         self.summary_interval = self.summary_interval.saturating_mul(2).min(slowest);
@@ -93,32 +97,81 @@ impl Core {
         question
     }
 
-    fn request_ranges(&mut self, requests: &mut BTreeMap<NodeIndex, Request>) {
-        for creator in self.epoch.roster().indices() {
-            // A forker's events are taken only if someone names them, by id.
-            if self.epoch.forkers.contains(creator) {
-                self.epoch.repair.forget(creator);
-                continue;
+    /// Asks the peer whose turn it is for the events that it has and the graph lacks, and says when
+    /// the next question is due.
+    fn request_ranges(&mut self) -> Option<Timestamp> {
+        let (epoch, pace) = (&mut self.epoch, &self.config.pace);
+        // A forker's events are taken only if someone names them, by id.
+        let count = |node| match epoch.forkers.contains(node) {
+            true => u64::MAX,
+            false => epoch.dag.chain_len(node),
+        };
+        let have: Vec<u64> = epoch.roster().indices().map(count).collect();
+        let (mut ahead, mut later) = (Vec::new(), None::<Timestamp>);
+        for (node, member) in (0..).map(NodeIndex).zip(&epoch.start.roster.members) {
+            let (has_closed, ask_at) = epoch.repair.compare(node, &have, self.now, pace);
+            if has_closed {
+                let asked_at = self.flows.asked_at(&member.key, Topic::Events);
+                let is_there = epoch.last_heard[node.position()] >= asked_at;
+                let worth = if is_there {
+                    Worth::Some
+                } else {
+                    Worth::Nothing
+                };
+                self.flows.answered(&member.key, Topic::Events, worth);
             }
-            let have = self.epoch.dag.chain_len(creator);
+            match ask_at.filter(|_| member.key != self.key) {
+                Some(at) if at <= self.now => ahead.push(member.key),
+                at => later = later.into_iter().chain(at).min(),
+            }
+        }
+        let longest = pace.request_longest();
+        loop {
+            let turn = (self.flows).turn(Topic::Events, ahead.iter().copied(), longest, self.now);
+            let Some((peer, _)) = turn.filter(|(_, at)| *at <= self.now) else {
+                return later.into_iter().chain(turn.map(|it| it.1)).min();
+            };
+            let node = self.epoch.roster().index_of(&peer)?;
             let events_max = self.config.limits.request_events_max;
-            let asked =
-                self.epoch
-                    .repair
-                    .ask(creator, have, self.now, &self.config.pace, events_max);
-            if let Some((peer, from, to)) = asked {
-                requests
-                    .entry(peer)
-                    .or_default()
-                    .ranges
-                    .push((creator, from, to));
-            }
+            let request = Request {
+                epoch: self.epoch.start.epoch,
+                ranges: self.epoch.repair.ranges(node, &have, events_max),
+                ids: Vec::new(),
+            };
+            self.ask(peer, EVENTS, &Message::Request(request));
+        }
+    }
+
+    /// Takes the events with which a peer has answered. No driver has seen them, so the new ones are
+    /// verified here.
+    pub(super) fn repaired(&mut self, peer: PublicKey, topic: Topic, mut events: Vec<Event>) {
+        let Some(from) = self.epoch.roster().index_of(&peer) else {
+            return;
+        };
+        events.retain(|event| self.epoch.dag.find(&event.id()).is_none());
+        let verified = Message::Events(events).verify_by(self.config.scheme, &self.epoch.start);
+        let before = self.epoch.dag.encoded_bytes();
+        if let Ok(VerifiedMessage(Message::Events(events))) = verified {
+            events
+                .into_iter()
+                .for_each(|event| self.accept(event, from));
+        }
+        let worth = match self.epoch.dag.encoded_bytes().saturating_sub(before) {
+            0 => Worth::Nothing,
+            bytes if bytes < self.flows.room(&peer, topic) / 2 => Worth::Some,
+            _ => Worth::Full,
+        };
+        self.flows.answered(&peer, topic, worth);
+        if worth != Worth::Nothing {
+            self.catch_up.repaired(self.now);
+            self.flows
+                .drop_rivals((topic, EVENTS.1), worth != Worth::Full);
         }
     }
 
     /// Asks by id for parents that a range does not lead to: another event is
     /// at their position, or their creator is known to fork.
-    fn request_ids(&mut self, requests: &mut BTreeMap<NodeIndex, Request>) {
+    fn request_ids(&mut self) {
         let Some(due) = self.epoch.ids_at else { return };
         if self.now < due {
             return;
@@ -127,6 +180,7 @@ impl Core {
         let members = self.epoch.roster().len();
         let me = self.epoch.me().map(NodeIndex::position);
         let mut next: Option<Timestamp> = None;
+        let mut requests: BTreeMap<usize, Vec<Digest>> = BTreeMap::new();
         for (id, missing) in self.epoch.orphans.missing_mut() {
             let creator = missing.creator;
             if self.epoch.dag.chain_len(creator) <= missing.seq
@@ -146,11 +200,9 @@ impl Core {
                 } else {
                     turn
                 };
-                let request = requests
-                    .entry(NodeIndex(u16::try_from(peer).unwrap_or(0)))
-                    .or_default();
-                if request.ids.len() < self.config.limits.request_hashes_max {
-                    request.ids.push(*id);
+                let ids = requests.entry(peer).or_default();
+                if ids.len() < self.config.limits.request_hashes_max {
+                    ids.push(*id);
                     missing.asked = missing.asked.saturating_add(1);
                     missing.ask_at = self.now.after(pace.request_retry << missing.asked.min(4));
                 }
@@ -158,10 +210,21 @@ impl Core {
             next = Some(next.map_or(missing.ask_at, |next| next.min(missing.ask_at)));
         }
         self.epoch.ids_at = next.map(|next| next.max(self.now.after(pace.request_grace)));
+        for (peer, ids) in requests {
+            let peer = self.epoch.roster().members[peer].key;
+            if self.flows.arriving(&peer, Topic::Parents).is_none() {
+                let request = Request {
+                    epoch: self.epoch.start.epoch,
+                    ranges: Vec::new(),
+                    ids,
+                };
+                self.ask(peer, (Topic::Parents, EVENTS.1), &Message::Request(request));
+            }
+        }
     }
 
-    /// Answers with one message of events, parents first.
-    pub(super) fn answer(&mut self, from: NodeIndex, request: &Request) {
+    /// Answers with as many events as the peer has room for, and at least one. Parents come first.
+    pub(super) fn answer(&mut self, peer: PublicKey, request: &Request) {
         if request.epoch != self.epoch.start.epoch {
             return;
         }
@@ -177,7 +240,12 @@ impl Core {
         }
         let by_id = |id: &Digest| self.epoch.dag.find(id);
         slots.extend(request.ids.iter().filter_map(by_id));
-        let mut room = self.config.limits.message_room();
+        let topic = if request.ids.is_empty() {
+            Topic::Events
+        } else {
+            Topic::Parents
+        };
+        let mut room = self.answers.room(peer, topic, &self.config.limits);
         let mut events = Vec::new();
         for slot in slots {
             let vertex = self.epoch.dag.vertex(slot);
@@ -185,14 +253,14 @@ impl Core {
                 continue;
             }
             let bytes = vertex.event.encoded().len() + 4;
-            if bytes > room {
+            if bytes > room && !events.is_empty() {
                 break;
             }
-            room -= bytes;
+            room = room.saturating_sub(bytes);
             events.push(vertex.event.clone());
         }
         if !events.is_empty() {
-            self.send_member(from, &Message::Events(events));
+            self.reply(peer, topic, Message::Events(events).encode());
         }
     }
 }

@@ -56,6 +56,11 @@ impl Core {
         {
             self.contacts.remove(&oldest);
         }
+        let next = self.finality.final_index() + 1;
+        if self.epoch.me().is_none() && known.final_index >= next {
+            self.catch_up.is_offered(peer, next, &mut self.flows);
+        }
+        self.note_lag();
     }
 
     /// A message from a peer outside the roster.
@@ -72,9 +77,6 @@ impl Core {
                     && known.epoch <= self.epoch.start.epoch
                     && self.question.is_some()
                     && known.answers == self.question;
-                if self.epoch.me().is_none() {
-                    self.catch_up.is_offered(known.final_index, self.now);
-                }
             }
             Message::Forwarded(transactions) => self.take_forwarded(transactions),
             Message::Blocks(blocks) => self.fetched(&peer, &blocks),

@@ -10,14 +10,19 @@
 //! the new epoch that this node does not know.
 
 use super::Core;
+use crate::catch_up::BLOCKS;
+use crate::flow::Topic;
 use crate::id::{Digest, PublicKey, Timestamp};
 use crate::install::{Finish, Install, InstallProgress};
-use crate::interface::{Output, Recipient, Record, RefusalReason};
+use crate::interface::{Output, Record, RefusalReason};
 use crate::message::{BlocksGone, Message};
 use crate::record::Entry;
 use crate::recovery::Announcement;
-use crate::snapshot::StateAnswer;
+use crate::snapshot::{StateAnswer, StateQuestion};
 use crate::take_over::{Ground, TakeOver};
+
+/// The subject of questions for roster steps and manifests. That of a chunk is its index.
+const LISTS: u32 = u32::MAX;
 
 impl Core {
     /// Runs `work` on the take-over and what it may know.
@@ -31,6 +36,7 @@ impl Core {
         let ground = Ground {
             helpers: &helpers,
             pinned: &self.config.pinned,
+            flows: &self.flows,
             cluster: &self.config.cluster,
             scheme: self.config.scheme,
             roster: &self.epoch.start.roster,
@@ -51,7 +57,16 @@ impl Core {
             self.refuse(peer, RefusalReason::State(problem));
         }
         for (peer, question) in due.questions {
-            self.send(Recipient::One(peer), &Message::StateRequest(question));
+            let subject = match question {
+                StateQuestion::Offers => None,
+                StateQuestion::Steps { .. } | StateQuestion::Manifest { .. } => Some(LISTS),
+                StateQuestion::Chunk { index, .. } => Some(index),
+            };
+            self.ask(
+                peer,
+                (Topic::State, subject),
+                &Message::StateRequest(question),
+            );
         }
         due.again_at
     }
@@ -74,15 +89,22 @@ impl Core {
 
     /// A peer does not keep the block that it was asked for.
     pub(super) fn blocks_gone(&mut self, from: &PublicKey, gone: BlocksGone) {
-        let pace = &self.config.pace;
         let enough = self.epoch.roster().fault_bound() + 1;
-        if self.catch_up.gone(from, gone.index, self.now, pace) >= enough {
+        if self.catch_up.gone(from, gone.index, &mut self.flows) >= enough {
             self.take_over.schedule_poll(0, self.now);
         }
     }
 
     pub(super) fn state_answered(&mut self, from: &PublicKey, answer: StateAnswer) {
         let next = self.with_take_over(|it, ground| it.answer(from, answer, ground));
+        let subject = match &next {
+            Some(Install::Chunk { index, .. }) => Some(*index),
+            Some(Install::Begin(_)) => Some(LISTS),
+            _ => None,
+        };
+        if subject.is_some() {
+            self.flows.drop_rivals((Topic::State, subject), false);
+        }
         self.out.extend(next.map(Output::Install));
     }
 
@@ -127,6 +149,8 @@ impl Core {
         let put_back = self.own_unordered();
         self.fetching = None;
         self.catch_up.forget();
+        self.flows.drop_rivals(BLOCKS, false);
+        self.lag = None;
         self.finality.take_over(&header);
         self.begin(epoch, &header, taken.roster, &[]);
         self.record_recovery(recovery);

@@ -58,6 +58,11 @@ impl Front {
         self.next_layer
     }
 
+    /// Whether a quorum has reached the layer of this node's last event.
+    pub(crate) fn has_quorum(&self) -> bool {
+        self.own_layer < Some(self.next_layer)
+    }
+
     /// Whether others have begun that layer, and this node has not.
     pub(crate) fn lags(&self) -> bool {
         let next = Some(self.next_layer);

@@ -23,12 +23,14 @@ mod front;
 pub(crate) use front::Front;
 
 use crate::id::{NodeIndex, Timestamp};
-use crate::limits::Pace;
+use crate::limits::{Pace, SECOND};
 
 /// Layers a node may miss before nobody waits for it.
 const MISSES_MAX: u32 = 2;
 /// Layers a node must be in time before it is waited for again.
 const TIMELY_MIN: u32 = 4;
+/// The longest time for a quorum that is put down to distance, and not to an outage.
+const QUORUM_TIME_MAX: u64 = SECOND;
 
 /// Why this node might make an event.
 #[derive(Debug, Clone, Copy)]
@@ -79,6 +81,8 @@ struct Peer {
 pub(crate) struct Emit {
     pace: Pace,
     created_at: Option<Timestamp>,
+    /// When a quorum reached this node's layer, if it has.
+    quorum_at: Option<Timestamp>,
     /// When the last live peer reached this node's layer.
     last_arrival: Timestamp,
     /// A moving average of how long the last live peer takes, nanoseconds.
@@ -93,6 +97,7 @@ impl Emit {
         Self {
             pace,
             created_at: None,
+            quorum_at: None,
             last_arrival: Timestamp(0),
             spread: pace.hold_max / 4,
             deviation: pace.hold_max / 8,
@@ -122,10 +127,15 @@ impl Emit {
         };
         let woken = why.pool && !why.pending;
         let earliest = created_at.after(self.pace.min_event_interval);
+        // Where nodes are far apart, the waits follow the time that this layer's quorum took.
+        let quorum_at = self.quorum_at.unwrap_or(created_at);
+        let distance = Some(quorum_at.since(created_at).min(QUORUM_TIME_MAX));
+        let distance = distance.filter(|it| *it > self.pace.hold_max / 2);
         let due = if !busy && view.next_layer > own {
-            created_at.after(self.pace.busy_summary_interval)
+            created_at.after(self.pace.busy_summary_interval + 3 * distance.unwrap_or(0))
         } else if view.next_layer == own + 1 && !view.live_all_here && !woken {
-            created_at.after(self.hold()).max(earliest)
+            let far = distance.map_or(earliest, |it| quorum_at.after(it / 2));
+            created_at.after(self.hold()).max(far)
         } else if view.next_layer > own || woken {
             earliest
         } else {
@@ -136,6 +146,11 @@ impl Emit {
         } else {
             Decision::WaitUntil(due)
         }
+    }
+
+    /// A quorum has reached this node's layer.
+    pub(crate) fn quorum_reached(&mut self, now: Timestamp) {
+        self.quorum_at.get_or_insert(now);
     }
 
     /// A foreign event of at least this node's layer came in.
@@ -164,7 +179,7 @@ impl Emit {
             self.deviation = (self.deviation * 7 + off) / 8;
             self.spread = (self.spread * 7 + sample) / 8;
         }
-        self.created_at = Some(now);
+        (self.created_at, self.quorum_at) = (Some(now), None);
     }
 
     /// The same peers in a new epoch, where this node has made nothing yet.

@@ -3,12 +3,14 @@
 use bytes::Bytes;
 
 use super::{
-    BlockRequest, BlockSignature, Blocks, BlocksGone, Known, MESSAGE_VERSION, Message, Request,
+    BlockRequest, BlockSignature, Blocks, BlocksGone, HEARD_MAX, Heard, Known, MESSAGE_VERSION,
+    Message, Request,
 };
 use crate::certificate::Certificate;
 use crate::codec::{DecodeError, Reader, Writer};
 use crate::event::{Event, ForkProof};
-use crate::id::NodeIndex;
+use crate::flow::{Topic, Transfer};
+use crate::id::{NodeIndex, PublicKey};
 use crate::limits::{ENTRUSTED_BYTES_MAX, Limits};
 use crate::roster::ROSTER_MEMBERS_MAX;
 use crate::snapshot;
@@ -16,6 +18,10 @@ use crate::snapshot;
 /// Flags of a summary: a number follows.
 const ASKS: u8 = 1;
 const ANSWERS: u8 = 2;
+
+/// Kinds of messages.
+const TRANSFER: u8 = 14;
+const HEARD: u8 = 15;
 
 /// Reads a message without checking its signatures.
 ///
@@ -66,10 +72,34 @@ pub fn decode_shared(bytes: Bytes, limits: &Limits) -> Result<Message, DecodeErr
         11 => Message::State(snapshot::read_answer(&mut input)?),
         12 => Message::Forwarded(read_transactions(&mut input, limits)?),
         13 => Message::Recovery(Box::new(Certificate::read(&mut input)?)),
+        TRANSFER => Message::Transfer(
+            Topic::read(&mut input)?,
+            Transfer::read(&mut input, limits)?,
+        ),
+        HEARD => Message::Heard(read_heard(&mut input)?),
         kind => return Err(DecodeError::Kind(kind)),
     };
     input.end()?;
     Ok(message)
+}
+
+/// Whether an encoded message needs a frame of its own. During an upgrade, a node of the previous
+/// release discards every frame that holds a kind of message which it does not know.
+#[must_use]
+pub fn travels_alone(message: &[u8]) -> bool {
+    matches!(message, [_, TRANSFER | HEARD, ..])
+}
+
+fn read_heard(input: &mut Reader) -> Result<Vec<Heard>, DecodeError> {
+    let count = input.count("peers heard", HEARD_MAX)?;
+    let one = |_| {
+        Ok(Heard {
+            peer: PublicKey(input.digest()?.0),
+            ms_ago: input.u32()?,
+            final_index: input.u64()?,
+        })
+    };
+    (0..count).map(one).collect()
 }
 
 fn read_events(input: &mut Reader, limits: &Limits) -> Result<Vec<Event>, DecodeError> {
@@ -228,6 +258,8 @@ impl Message {
             | Self::StateRequest(_)
             | Self::State(_)
             | Self::Forwarded(_)
+            | Self::Transfer(..)
+            | Self::Heard(_)
             | Self::Recovery(_) => self.write_catch_up(&mut out),
         }
         Bytes::from(out.finish())
@@ -272,6 +304,20 @@ impl Message {
             Self::Recovery(certificate) => {
                 out.u8(13);
                 certificate.write(out);
+            }
+            Self::Transfer(topic, transfer) => {
+                out.u8(TRANSFER);
+                out.u8(*topic as u8);
+                transfer.write(out);
+            }
+            Self::Heard(all) => {
+                out.u8(HEARD);
+                out.count(all.len());
+                for heard in all {
+                    out.raw(&heard.peer.0);
+                    out.u32(heard.ms_ago);
+                    out.u64(heard.final_index);
+                }
             }
             Self::Events(_)
             | Self::Known(_)

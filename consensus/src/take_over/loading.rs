@@ -6,6 +6,7 @@ use bytes::Bytes;
 
 use super::{CHUNK_MISSES_MAX, CHUNK_TIMEOUT, Due, Ground};
 use crate::certificate::Certificate;
+use crate::flow::{Flows, Topic};
 use crate::id::{Digest, PublicKey, Timestamp};
 use crate::install::Install;
 use crate::snapshot::{StateManifest, StateProblem, StateQuestion};
@@ -17,8 +18,10 @@ const UNKEPT_MAX: usize = 4;
 #[derive(Debug)]
 pub(super) struct Voucher {
     certificate: Certificate,
-    /// The chunk that it is asked for, and until when.
+    /// The chunk that it is asked for, and until when it alone is.
     asked: Option<(u32, Timestamp)>,
+    /// The chunk that it was asked for last, which is taken however late it is.
+    last: Option<u32>,
     /// Answers in a row that did not come.
     misses: u32,
     /// It is not asked before: whoever was silent lets others go first.
@@ -30,6 +33,7 @@ impl Voucher {
         Self {
             certificate,
             asked: None,
+            last: None,
             misses: 0,
             free_at: Timestamp(0),
         }
@@ -49,7 +53,6 @@ impl Voucher {
 #[derive(Debug)]
 pub(super) struct Loading {
     manifest: StateManifest,
-    /// Neither here nor asked for.
     missing: BTreeSet<u32>,
     /// Handed to the driver, which has not answered.
     unkept: BTreeSet<u32>,
@@ -65,19 +68,37 @@ impl Loading {
         }
     }
 
-    /// The voucher is not asked any more.
-    pub(super) fn give_back(&mut self, voucher: &Voucher) {
-        self.missing.extend(voucher.asked.map(|(index, _)| index));
-    }
-
     pub(super) fn kept(&mut self, index: u32) {
         self.unkept.remove(&index);
     }
 
-    pub(super) fn is_done<'v>(&self, mut vouchers: impl Iterator<Item = &'v Voucher>) -> bool {
-        self.missing.is_empty()
-            && self.unkept.is_empty()
-            && vouchers.all(|voucher| voucher.asked.is_none())
+    pub(super) fn is_done(&self) -> bool {
+        self.missing.is_empty() && self.unkept.is_empty()
+    }
+
+    pub(super) fn bytes_left(&self, vouchers: &BTreeMap<PublicKey, Voucher>, flows: &Flows) -> u64 {
+        let whole = u64::from(self.manifest.chunk_bytes);
+        let left = |index: &u32| {
+            let senders = vouchers.iter().filter(|(_, it)| it.last == Some(*index));
+            let arriving = senders.filter_map(|(peer, _)| flows.arriving(peer, Topic::State));
+            arriving.min().map_or(whole, |left| left as u64)
+        };
+        let begun: BTreeSet<u32> = vouchers.values().filter_map(|it| it.last).collect();
+        let here = begun
+            .intersection(&self.missing)
+            .map(|it| whole.saturating_sub(left(it)));
+        self.missing.len() as u64 * whole - here.sum::<u64>()
+    }
+
+    /// The first missing chunk that nobody is asked for, or else one that is slow in coming.
+    fn next_chunk(&self, vouchers: &BTreeMap<PublicKey, Voucher>, now: Timestamp) -> Option<u32> {
+        let reserved_until = |index: u32| {
+            let asked = vouchers.values().filter_map(|it| it.asked);
+            asked.filter(|it| it.0 == index).map(|it| it.1).max()
+        };
+        let mut missing = self.missing.iter().copied();
+        let free = missing.clone().find(|it| reserved_until(*it).is_none());
+        free.or_else(|| missing.find(|it| reserved_until(*it) <= Some(now)))
     }
 
     /// Asks everybody who is free for one chunk, and says when to check again.
@@ -87,40 +108,36 @@ impl Loading {
         vouchers: &mut BTreeMap<PublicKey, Voucher>,
         ground: Ground<'_>,
     ) -> Due {
-        let mut questions = Vec::new();
-        let mut next: Option<Timestamp> = None;
-        let mut sooner = |at: Timestamp| next = Some(next.map_or(at, |next| next.min(at)));
-        for voucher in vouchers.values_mut() {
-            if let Some((index, until)) = voucher.asked
-                && until <= ground.now
-            {
-                self.missing.insert(index);
-                voucher.asked = None;
+        let mut free = Vec::new();
+        for (peer, voucher) in vouchers.iter_mut() {
+            voucher
+                .asked
+                .take_if(|(index, _)| !self.missing.contains(index));
+            let is_late =
+                |it: &mut (u32, Timestamp)| it.1 <= ground.now && !ground.is_answering(peer);
+            if voucher.asked.take_if(is_late).is_some() {
                 voucher.misses = voucher.misses.saturating_add(1).min(CHUNK_MISSES_MAX);
                 voucher.free_at = ground.later(CHUNK_TIMEOUT + voucher.misses);
             }
+            let is_free = voucher.asked.is_none() && voucher.free_at <= ground.now;
+            free.extend((is_free && !ground.is_answering(peer)).then_some(*peer));
         }
-        for (peer, voucher) in vouchers {
-            if voucher.asked.is_none() && voucher.free_at > ground.now {
-                if !self.missing.is_empty() {
-                    sooner(voucher.free_at);
-                }
-            } else if voucher.asked.is_none()
-                && self.unkept.len() < UNKEPT_MAX
-                && let Some(index) = self.missing.pop_first()
-            {
+        let mut questions = Vec::new();
+        for peer in free.into_iter().filter(|_| self.unkept.len() < UNKEPT_MAX) {
+            let index = self.next_chunk(vouchers, ground.now);
+            if let (Some(index), Some(voucher)) = (index, vouchers.get_mut(&peer)) {
                 let until = ground.later(CHUNK_TIMEOUT + voucher.misses);
-                voucher.asked = Some((index, until));
+                (voucher.asked, voucher.last) = (Some((index, until)), Some(index));
                 let manifest = *manifest;
-                questions.push((*peer, StateQuestion::Chunk { manifest, index }));
-            }
-            if let Some((_, until)) = voucher.asked {
-                sooner(until);
+                questions.push((peer, StateQuestion::Chunk { manifest, index }));
             }
         }
+        let times = vouchers
+            .values()
+            .map(|it| it.asked.map_or(it.free_at, |it| it.1));
         Due {
             questions,
-            again_at: next,
+            again_at: times.filter(|at| *at > ground.now).min(),
         }
     }
 
@@ -132,14 +149,14 @@ impl Loading {
         index: u32,
         bytes: Bytes,
     ) -> Result<Option<Install>, StateProblem> {
-        if voucher.asked.is_none_or(|(asked, _)| asked != index) {
+        if voucher.last != Some(index) || !self.missing.contains(&index) {
             return Ok(None);
         }
         if !self.manifest.holds(index, &bytes) {
             return Err(StateProblem::Chunk);
         }
-        voucher.asked = None;
-        voucher.misses = 0;
+        (voucher.asked, voucher.misses, voucher.free_at) = (None, 0, Timestamp(0));
+        self.missing.remove(&index);
         self.unkept.insert(index);
         Ok(Some(Install::Chunk {
             manifest: *manifest,

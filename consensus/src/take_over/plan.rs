@@ -1,11 +1,12 @@
 //! One seal that is to be taken over: who vouches for it, how its certificate
 //! is proven, and the manifest.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::loading::{Loading, Voucher};
 use super::{ANSWER_TIMEOUT, Due, Ground, Proven};
 use crate::certificate::{BlockHeader, Certificate, RosterStep};
+use crate::flow::Flows;
 use crate::id::{Digest, PublicKey, Timestamp};
 use crate::install::{Install, InstallProgress};
 use crate::roster::Roster;
@@ -51,8 +52,10 @@ pub(super) struct Plan {
     /// The first certificate of a voucher that holds.
     proof: Option<Certificate>,
     stage: Stage,
-    /// Who is asked for steps or the manifest, and until when.
+    /// Who was last asked for steps or the manifest, and when the next one is.
     asked: Option<(PublicKey, Timestamp)>,
+    /// All whose answer to that is still taken.
+    awaited: BTreeSet<PublicKey>,
     misses: u32,
     /// A voucher has said that it does not keep the seal any more.
     outdated: bool,
@@ -77,6 +80,7 @@ impl Plan {
             proof: None,
             stage: Stage::Proving,
             asked: None,
+            awaited: BTreeSet::new(),
             misses: 0,
             outdated: false,
         })
@@ -115,9 +119,14 @@ impl Plan {
             self.asked = None;
             self.begin_anew();
         }
-        let gone = self.vouchers.remove(peer);
-        if let (Stage::Loading(loading), Some(voucher)) = (&mut self.stage, gone) {
-            loading.give_back(&voucher);
+        self.awaited.remove(peer);
+        self.vouchers.remove(peer);
+    }
+
+    pub(super) fn bytes_left(&self, flows: &Flows) -> Option<u64> {
+        match &self.stage {
+            Stage::Loading(loading) => Some(loading.bytes_left(&self.vouchers, flows)),
+            _ => None,
         }
     }
 
@@ -176,14 +185,18 @@ impl Plan {
                 self.misses += 1;
                 self.begin_anew();
             }
-            if self.misses > MISSES_MAX {
+            let is_arriving = self.vouchers.keys().any(|peer| ground.is_answering(peer));
+            if self.misses > MISSES_MAX && !is_arriving {
                 return None;
             }
             let turn = self.misses as usize % self.vouchers.len().max(1);
             let (&peer, _) = self.vouchers.iter().nth(turn)?;
             let timeout = ANSWER_TIMEOUT + self.misses.min(SLOWEST);
             self.asked = Some((peer, ground.later(timeout)));
-            questions.push((peer, self.question()));
+            if !ground.is_answering(&peer) {
+                self.awaited.insert(peer);
+                questions.push((peer, self.question()));
+            }
         }
         Some(Due {
             questions,
@@ -219,7 +232,12 @@ impl Plan {
         answer: StateAnswer,
         ground: Ground<'_>,
     ) -> Result<Option<Install>, StateProblem> {
-        let asked = self.asked.is_some_and(|(asked, _)| asked == *from);
+        let is_list = matches!(
+            answer,
+            StateAnswer::Steps { .. } | StateAnswer::Manifest { .. }
+        );
+        let is_last = self.asked.is_some_and(|(asked, _)| asked == *from);
+        let asked = is_list && self.awaited.remove(from);
         match (answer, &mut self.stage) {
             (StateAnswer::Steps { after, steps }, Stage::Proving)
                 if asked && after == self.roster.number =>
@@ -236,7 +254,11 @@ impl Plan {
                     bytes,
                 },
                 Stage::Listing(buffer),
-            ) if asked && manifest == self.manifest && offset as usize == buffer.len() => {
+            ) if asked
+                && manifest == self.manifest
+                && offset as usize == buffer.len()
+                && (is_last || bytes.len() == total as usize) =>
+            {
                 let whole = total as usize;
                 let expected = part_bytes(total, offset, ground.limits);
                 if whole > MANIFEST_BYTES_MAX
@@ -342,7 +364,7 @@ impl Plan {
     /// Has the driver check, when everything is there.
     pub(super) fn next_move(&mut self) -> Option<Install> {
         match &self.stage {
-            Stage::Loading(loading) if loading.is_done(self.vouchers.values()) => {
+            Stage::Loading(loading) if loading.is_done() => {
                 self.stage = Stage::Checking;
                 Some(Install::Check {
                     manifest: self.manifest,

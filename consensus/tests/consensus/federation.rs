@@ -99,7 +99,8 @@ fn a_node_that_was_away_catches_up_on_events_and_certificates() {
     federation.restore(3, 0, Executed::default());
     federation.run(10 * SECOND);
     assert_eq!(federation.payload(3), ["a", "b", "c", "d", "e"]);
-    assert_eq!(federation.seen[3].finals, federation.seen[0].finals);
+    let headers = |node: usize| federation.seen[node].finals.values().map(|it| &it.header);
+    assert!(headers(3).eq(headers(0)));
 }
 
 #[test]

@@ -138,8 +138,8 @@ fn events_without_parents_fill_their_creators_share_and_are_asked_for_at_a_stead
     federation.run(10 * SECOND);
     let asked = federation.seen[0].sent - sent;
     let turns = 10 * SECOND / config(4).pace.request_retry;
-    // One request to each peer in each turn, and the summaries.
-    let steady = usize::try_from(turns).unwrap() * 3 + 100;
+    // One request to each peer in each turn, with its wish, and the summaries.
+    let steady = usize::try_from(turns).unwrap() * 3 * 2 + 100;
     assert!(asked <= steady, "{asked} messages in ten idle seconds");
     federation.submit(0, "on");
     federation.run(SECOND);

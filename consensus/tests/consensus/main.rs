@@ -8,6 +8,7 @@ mod digests;
 mod epochs;
 mod federation;
 mod fork_bomb;
+mod home;
 mod instances;
 mod rest;
 mod roster_chain;

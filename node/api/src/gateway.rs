@@ -152,6 +152,14 @@ pub struct LiveStatus {
     pub own_time_ms: u64,
     /// By key: what each peer has said last, whether it votes or not.
     pub contacts: std::collections::BTreeMap<Vec<u8>, PeerStatus>,
+    /// The same for the peers that only other nodes hear.
+    pub heard_of: std::collections::BTreeMap<Vec<u8>, PeerStatus>,
+    /// Whether blocks are made, and whether this node keeps up.
+    pub standing: dctrl_consensus::Standing,
+    /// Why this node has lost its place for good, if it has.
+    pub ousted: Option<Ousted>,
+    /// The side chains that do not work here, by name.
+    pub side_chains: Vec<(String, SideTrouble)>,
     /// What is wrong with the federation or this server.
     pub incidents: Vec<dctrl_proto::v1::Incident>,
     /// Why no block can be made, in words for anybody.
@@ -160,7 +168,36 @@ pub struct LiveStatus {
     pub unheard_machines: Vec<String>,
 }
 
+/// Why a node no longer takes part.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ousted {
+    /// A copy of it on another disk has taken its seat.
+    ByCopy,
+    /// It has left the federation, or was removed or replaced.
+    Retired,
+}
+
+/// Why a side chain stores nothing.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum SideTrouble {
+    /// It does not run on this node, for this reason.
+    Failed(String),
+    /// It makes no blocks, and these of its nodes are not heard.
+    Stalled(Vec<String>),
+}
+
 impl LiveStatus {
+    /// What is known of the peer with this key, first-hand or through other nodes.
+    #[must_use]
+    pub fn peer(&self, key: &[u8]) -> Option<&PeerStatus> {
+        let both = self
+            .contacts
+            .get(key)
+            .into_iter()
+            .chain(self.heard_of.get(key));
+        both.min_by_key(|peer| peer.last_heard_ms_ago)
+    }
+
     /// Adds to the ledger's view of machines what only the node knows: during a halt none of them
     /// takes orders, and each looks silent although it is not at fault.
     pub fn complete(&self, machines: &mut [dctrl_proto::v1::MachineView]) {

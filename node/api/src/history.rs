@@ -10,7 +10,7 @@ use dctrl_proto::v1::{
     RefusalCode, StateRows,
     history_server::{History, HistoryServer},
 };
-use dctrl_store::{Row, Snapshot, Store, StoreError};
+use dctrl_store::{Row, SideStores, Snapshot, StoreError};
 use prost::Message;
 use tokio::{
     runtime::Handle,
@@ -28,9 +28,6 @@ const BYTES_MAX: usize = 1 << 20;
 /// A state that is being read keeps old rows on the disk.
 const READERS_MAX: usize = 2;
 const READER_TIMEOUT: Duration = Duration::from_secs(30);
-
-/// The store of a side chain, by its name, if this node has it. Called on a blocking thread.
-pub type SideStores = Arc<dyn Fn(&str) -> Option<Store> + Send + Sync>;
 
 struct HistoryService {
     service: Arc<Service>,
@@ -191,7 +188,7 @@ impl History for HistoryService {
         &self,
         request: Request<GetReadingsRequest>,
     ) -> Result<Response<ReadingList>, Status> {
-        readings::list(&self.service, Arc::clone(&self.chains), request)
+        readings::list(&self.service, self.chains.clone(), request)
             .await
             .map(Response::new)
     }

@@ -47,10 +47,10 @@ pub use dctrl_ledger::query::BillingEffect;
 pub use dctrl_ledger::query::DirectoryEntry;
 pub use decrypt::Decryptor;
 pub use gateway::{
-    Details, Expire, Gateway, Live, LiveStatus, NodeIdentity, Progress, ShowWindow, Submit,
-    TextKeys, Transactions, Waiting,
+    Details, Expire, Gateway, Live, LiveStatus, NodeIdentity, Ousted, Progress, ShowWindow,
+    SideTrouble, Submit, TextKeys, Transactions, Waiting,
 };
-pub use history::{SideStores, with_history};
+pub use history::with_history;
 pub use indexes::Indexes;
 pub use node_client::NodeClient;
 pub use presence::Presence;

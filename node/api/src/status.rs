@@ -34,7 +34,7 @@ pub(crate) fn status(
                 name: one.name().to_owned(),
                 index: one.seat,
                 last_event_sequence: -1,
-                ..live.contacts.get(one.key()).cloned().unwrap_or(never)
+                ..live.peer(one.key()).cloned().unwrap_or(never)
             }
         });
     Ok(NodeStatus {

@@ -21,7 +21,7 @@ use std::{
     sync::Arc,
 };
 
-use dctrl_store::{Held, Scrub, Store};
+use dctrl_store::{Held, Scrub, SideStores, Store};
 use dctrl_vault::{Secret, VaultHandle};
 use dctrl_workers::email::{Dispatch, Job, Reply};
 use serde::{Deserialize, Serialize};
@@ -71,7 +71,17 @@ pub enum Operation {
         /// Whether the operator has confirmed with `--yes`.
         is_sure: bool,
     },
-    /// Start again, to put a backup in place.
+    /// Take the seat back from a copy of this node.
+    Reclaim {
+        /// Whether the operator has confirmed with `--yes`.
+        is_sure: bool,
+    },
+    /// Give this node a new key.
+    NewKey {
+        /// Whether the operator has confirmed with `--yes`.
+        is_sure: bool,
+    },
+    /// Start again, to carry out a step that needs the store to be closed.
     Restart,
 }
 
@@ -96,7 +106,7 @@ pub fn open(data: &Path) -> Option<UnixListener> {
 /// Serves the control socket until the task is aborted.
 pub async fn serve(
     listener: UnixListener,
-    store: Store,
+    stores: (Store, SideStores),
     vault_handle: Option<VaultHandle>,
     handler: Handler,
     mail: Option<Dispatch>,
@@ -104,11 +114,11 @@ pub async fn serve(
     loop {
         match listener.accept().await {
             Ok((stream, _)) => {
-                let (store, vault_handle, handler) =
-                    (store.clone(), vault_handle.clone(), handler.clone());
+                let (stores, vault_handle, handler) =
+                    (stores.clone(), vault_handle.clone(), handler.clone());
                 let mail = mail.clone();
                 tokio::spawn(async move {
-                    if let Err(error) = answer(stream, store, vault_handle, handler, mail).await {
+                    if let Err(error) = answer(stream, stores, vault_handle, handler, mail).await {
                         tracing::warn!(%error, "the operator's question was left unanswered");
                     }
                 });
@@ -138,7 +148,7 @@ fn socket_path(data: &Path) -> io::Result<(File, PathBuf)> {
 
 async fn answer(
     stream: tokio::net::UnixStream,
-    store: Store,
+    stores: (Store, SideStores),
     vault_handle: Option<VaultHandle>,
     handler: Handler,
     mail: Option<Dispatch>,
@@ -153,7 +163,7 @@ async fn answer(
     let (mut held, mut reply) = (None, None);
     let answer = match (serde_json::from_str(question.expose()), vault_handle) {
         (Ok(Question::Backup), _) => {
-            match tokio::task::spawn_blocking(move || hold_intact(&store)).await? {
+            match tokio::task::spawn_blocking(move || hold_intact(&stores.0, &stores.1)).await? {
                 Ok(still) => {
                     let still = held.insert(still);
                     Answer::Held {
@@ -204,15 +214,26 @@ async fn answer(
 /// How the refusal of a checkpoint begins if the store is damaged.
 pub const DAMAGED: &str = "the data is damaged";
 
-/// Makes a checkpoint, unless the store is damaged: that copy could push out good backups.
+/// Makes a checkpoint, unless the store is damaged: that copy could push out good backups. A side
+/// chain that cannot be copied is left out, because it is an incident of its own and the books matter more.
 ///
 /// # Errors
 /// If it is damaged, or the checkpoint fails.
-pub fn hold_intact(store: &Store) -> io::Result<Held> {
-    match Scrub::first_damage(store) {
-        Some(found) => Err(io::Error::other(format!("{DAMAGED}: {}", found.problem))),
-        None => store.hold().map_err(io::Error::other),
+pub fn hold_intact(store: &Store, side_chains: &SideStores) -> io::Result<Held> {
+    if let Some(found) = Scrub::first_damage(store) {
+        return Err(io::Error::other(format!("{DAMAGED}: {}", found.problem)));
     }
+    // Side chains come second, so that they have every block that the ledger's copy has anchored.
+    let mut held = store.hold().map_err(io::Error::other)?;
+    for name in side_chains.names() {
+        if let Err(error) = side_chains
+            .get(&name)
+            .and_then(|it| held.include(&name, &it))
+        {
+            tracing::error!(%error, name, "a side chain is left out of the backup");
+        }
+    }
+    Ok(held)
 }
 
 /// A checkpoint of the store, which the running node keeps until this is dropped.

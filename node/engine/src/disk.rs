@@ -147,6 +147,12 @@ impl Disk {
         Ok(instance)
     }
 
+    /// The disk's present instance number, if it has been recognised.
+    #[must_use]
+    pub fn instance(&self) -> Option<u64> {
+        self.is_in_place(&read(&self.mark()).ok()??)
+    }
+
     /// Gives the disk a new instance number, and returns it.
     ///
     /// # Errors

@@ -70,6 +70,8 @@ pub struct Network {
     pub encrypted: bool,
     /// Threads that check signatures; 0 for as many as there are cores.
     pub check_threads: usize,
+    /// Goes ahead of every frame, and frames without it are dropped. It is empty for the main chain.
+    pub label: Vec<u8>,
 }
 
 impl Network {
@@ -177,7 +179,7 @@ impl Idle {
     ) -> Result<Engine, EngineError> {
         let (commands, wake_end) = self.commands;
         let frame_bytes_max = self.config.limits.message_bytes_max;
-        let check_threads = network.check_threads;
+        let (check_threads, label) = (network.check_threads, network.label.clone());
         let gossip = network.open(frame_bytes_max, &self.handle, wake_end)?;
         let epoch = self.restored.core.epoch().clone();
         let checks = checker::Rules::new(epoch, self.config.limits);
@@ -200,11 +202,12 @@ impl Idle {
             set_back: self.handle.set_back(),
             meters,
         };
-        let around = Around::new(self.store, batch_writer, states, gossip, checks, views);
         let rules = Rules {
             cluster: self.config.cluster,
-            frame_bytes_max,
+            frame_bytes_max: frame_bytes_max - label.len(),
         };
+        let mut around = Around::new(self.store, batch_writer, states, gossip, checks, views);
+        around.label = label;
         let driver = Driver::new(self.restored, application, rules, around, checker);
         Engine::spawn(self.handle, move || driver.run(commands))
     }

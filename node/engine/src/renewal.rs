@@ -6,14 +6,17 @@
 //! roster names this disk but it turns out to have been rolled back, it first gets a new instance
 //! number.
 
-use std::{sync::Arc, time::Duration};
+use std::{
+    sync::{Arc, Mutex, PoisonError},
+    time::Duration,
+};
 
 use bytes::Bytes;
-use dctrl_api::Progress;
+use dctrl_api::{Ousted, Progress};
 use dctrl_auth::Identity;
 use dctrl_host::clock;
 use dctrl_ledger::{StateRead, query};
-use dctrl_proto::v1::{NodeRenew, NodeRoster};
+use dctrl_proto::v1::{NodeRenew, NodeRoster, RosterNode};
 use dctrl_store::Store;
 use prost::Message;
 use tokio::{sync::watch, time::sleep};
@@ -46,6 +49,8 @@ async fn next_check(waits: bool, progress: &mut watch::Receiver<Progress>) -> bo
 enum DiskStatus {
     /// The node is in no roster.
     Stranger,
+    /// It was in an earlier one.
+    Retired,
     /// The roster names this disk.
     Seated,
     /// The roster names the one before, at this incarnation.
@@ -69,6 +74,8 @@ pub struct Renewal {
     pub disk: Disk,
     /// The number of the disk.
     pub instance: u64,
+    /// Where the status learns that the node has lost its place.
+    pub ousted: Arc<Mutex<Option<Ousted>>>,
 }
 
 impl Renewal {
@@ -84,6 +91,11 @@ impl Renewal {
             );
             if before.replace(disk_status) != Some(disk_status) {
                 self.log_status(disk_status);
+                *self.ousted.lock().unwrap_or_else(PoisonError::into_inner) = match disk_status {
+                    DiskStatus::Superseded => Some(Ousted::ByCopy),
+                    DiskStatus::Retired => Some(Ousted::Retired),
+                    _ => None,
+                };
             }
             let waits = matches!(disk_status, DiskStatus::Waits(_));
             if let DiskStatus::Waits(incarnation) = disk_status {
@@ -156,10 +168,8 @@ impl Renewal {
                 "the roster names another disk of this node; the others are asked to let this \
                  one speak"
             ),
-            DiskStatus::Superseded => tracing::error!(
-                instance,
-                "a newer disk speaks for this node: this one only follows. Stop one of the two"
-            ),
+            // These are incidents.
+            DiskStatus::Superseded | DiskStatus::Retired => {}
         }
     }
 }
@@ -167,27 +177,34 @@ impl Renewal {
 fn disk_status(state: &dyn StateRead, key: &[u8], instance: u64) -> DiskStatus {
     let present = query::roster(state);
     let Some(own) = present.with_key(key) else {
-        return DiskStatus::Stranger;
+        let was_in = has_been_named(state, |node| node.key() == key);
+        return if was_in {
+            DiskStatus::Retired
+        } else {
+            DiskStatus::Stranger
+        };
     };
     if own.instance == instance {
         return DiskStatus::Seated;
     }
-    if has_been_seated(state, own.seat, instance) {
+    if has_been_named(state, |node| {
+        node.seat == own.seat && node.instance == instance
+    }) {
         DiskStatus::Superseded
     } else {
         DiskStatus::Waits(own.incarnation)
     }
 }
 
-/// Whether an earlier roster names this disk for the seat.
-fn has_been_seated(state: &dyn StateRead, seat: u32, instance: u64) -> bool {
+/// Whether an earlier roster names such a node.
+fn has_been_named(state: &dyn StateRead, fits: impl Fn(&RosterNode) -> bool) -> bool {
     let mut after = String::new();
     loop {
         let Ok(page) = query::rosters(state, ROSTERS_PER_PAGE, &after) else {
             return false;
         };
         let mut nodes = page.rows.iter().flat_map(NodeRoster::all);
-        if nodes.any(|node| node.seat == seat && node.instance == instance) {
+        if nodes.any(&fits) {
             return true;
         }
         if page.next.is_empty() {

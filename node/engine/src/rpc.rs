@@ -27,7 +27,7 @@ use crate::{admission::Admission, side_chains::Chains};
 const WAIT_MAX: Duration = Duration::from_secs(1);
 
 /// Reads the piece of a hosted file that begins at an offset, if this node has the file.
-pub type ReadPiece = Arc<dyn Fn(&[u8; 32], u64) -> Option<Vec<u8>> + Send + Sync>;
+pub type ReadPiece = Arc<dyn Fn(&[u8; 32], u64, u32) -> Option<Vec<u8>> + Send + Sync>;
 
 /// Answers requests on the RPC socket.
 #[derive(Clone)]
@@ -134,7 +134,8 @@ impl RpcHandler {
             ));
         }
         let digest = wanted.digest.as_slice().try_into().ok();
-        let bytes = digest.and_then(|digest| (self.read_piece)(digest, wanted.offset));
+        let bytes =
+            digest.and_then(|digest| (self.read_piece)(digest, wanted.offset, wanted.length));
         bytes.map(|bytes| Piece { bytes }).ok_or_else(|| {
             Refusal::rule(RefusalCode::Notfound, "file", "This node does not have it.")
         })

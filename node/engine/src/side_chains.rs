@@ -6,15 +6,15 @@ mod worker;
 
 use std::{
     collections::BTreeMap,
-    path::PathBuf,
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
-use dctrl_api::SideStores;
+use dctrl_api::SideTrouble;
+use dctrl_consensus::{PublicKey, SILENCE_MAX, Standing, Summary, Timestamp};
 use dctrl_host::clock;
 use dctrl_ledger::side;
 use dctrl_proto::v1::{ReadingsRecorded, RecordReadings, Refusal, RefusalCode, SideChain};
-use dctrl_store::{Options, Store};
+use dctrl_store::{SideStores, Store};
 use prost::Message;
 use serde::Deserialize;
 
@@ -36,12 +36,31 @@ struct Entrance {
     chain: SideChain,
     store: Store,
     pipeline: PipelineHandle,
+    summary: Arc<Mutex<Summary>>,
+    me: PublicKey,
+}
+
+impl Entrance {
+    fn trouble(&self) -> Option<SideTrouble> {
+        let summary = self.summary.lock().unwrap_or_else(PoisonError::into_inner);
+        let now = Timestamp(clock::now_ns());
+        let nodes = self.chain.nodes.iter().zip(&summary.last_heard);
+        let silent = nodes.filter(|(node, heard)| {
+            node.key() != self.me.0 && heard.is_none_or(|at| now.since(at) > SILENCE_MAX)
+        });
+        let names = silent.map(|(node, _)| node.name().to_owned());
+        matches!(
+            summary.standing(now),
+            Standing::NoQuorum | Standing::Stalled
+        )
+        .then(|| SideTrouble::Stalled(names.collect()))
+    }
 }
 
 /// The side chains by name, each either running or with the reason why not. Clones share them.
 #[derive(Clone)]
 pub struct Chains {
-    folder: PathBuf,
+    stores: SideStores,
     all: Arc<Mutex<BTreeMap<String, Result<Entrance, String>>>>,
 }
 
@@ -50,7 +69,7 @@ impl Chains {
     /// names.
     pub fn new(data: &std::path::Path) -> Self {
         Self {
-            folder: data.join("chains"),
+            stores: SideStores::new(data),
             all: Arc::default(),
         }
     }
@@ -64,28 +83,17 @@ impl Chains {
     }
 
     /// What is wrong with the side chains, for the status.
-    pub fn troubles(&self) -> Vec<String> {
-        let sentence = |(name, it): (_, &Result<_, String>)| {
-            it.as_ref()
-                .err()
-                .map(|why| format!("chain {name} does not run here: {why}"))
+    pub fn troubles(&self) -> Vec<(String, SideTrouble)> {
+        let trouble = |(name, it): (&String, &Result<Entrance, String>)| match it {
+            Ok(entrance) => Some((name.clone(), entrance.trouble()?)),
+            Err(why) => Some((name.clone(), SideTrouble::Failed(why.clone()))),
         };
-        self.all().iter().filter_map(sentence).collect()
+        self.all().iter().filter_map(trouble).collect()
     }
 
-    /// Looks up a side chain's store by name. A stopped chain's store is opened for each query.
+    /// The stores of all terms that this node has run.
     pub fn stores(&self) -> SideStores {
-        let chains = self.clone();
-        Arc::new(move |name| {
-            let folder = chains.folder.join(name);
-            let closed = || {
-                folder
-                    .exists()
-                    .then(|| Store::open(&folder, &Options::default()).ok())
-                    .flatten()
-            };
-            chains.entrance(name).map(|it| it.store).or_else(closed)
-        })
+        self.stores.clone()
     }
 
     /// Submits a machine's signed readings, or confirms that they are already stored.

@@ -2,16 +2,15 @@
 
 use std::sync::{Arc, Mutex, PoisonError};
 
-use dctrl_api::LiveStatus;
-use dctrl_consensus::{ForkProof, PublicKey, Roster, Summary, Timestamp};
+use dctrl_api::{LiveStatus, Ousted};
+use dctrl_consensus::{Contact, ForkProof, PublicKey, Roster, SILENCE_MAX, Summary, Timestamp};
 use dctrl_host::clock;
 use dctrl_proto::v1::{ActorLag, PeerStatus};
 
 use crate::{crash_report::CrashReport, disk_space::Space, scrub::Findings};
 
-/// A peer that was not heard from for this long is shown as unreachable,
-/// milliseconds. Idle nodes still exchange a summary every three seconds.
-const PEER_SILENT_MS_MAX: u64 = 10_000;
+/// A peer that nobody has heard for this long is shown as unreachable.
+const PEER_SILENT_MS_MAX: u64 = SILENCE_MAX / 1_000_000;
 
 /// An actor that has not asked for the next event for this long needs a person.
 const LAG_MS_MAX: u64 = 120_000;
@@ -43,6 +42,8 @@ pub struct LiveViews {
     pub crash: CrashReport,
     /// The side chains that this node runs.
     pub chains: crate::side_chains::Chains,
+    /// Why this node has lost its place, if it has.
+    pub ousted: Arc<Mutex<Option<Ousted>>>,
 }
 
 impl LiveViews {
@@ -67,11 +68,12 @@ impl LiveViews {
                 .chain(self.waiting_for.read())
                 .chain(self.damage.sentences())
                 .chain(self.crash.trouble())
-                .chain(self.chains.troubles())
                 .chain((self.alerts)())
                 .chain(actors.iter().filter_map(stuck))
                 .collect(),
             actors,
+            side_chains: self.chains.troubles(),
+            ousted: *self.ousted.lock().unwrap_or_else(PoisonError::into_inner),
             chain_backends: (self.chain)(),
             ..seen
         }
@@ -108,10 +110,25 @@ pub fn seen(summary: &Summary, roster: &Roster, me: PublicKey) -> LiveStatus {
                 .forked
                 .iter()
                 .any(|node| usize::from(node.0) == index),
-            height: summary.signed[index],
+            height: summary.signed[index].max(
+                summary
+                    .heard_of
+                    .get(&node.key)
+                    .map_or(0, |it| it.final_index),
+            ),
             fork_proof: proof.map(ForkProof::encode).unwrap_or_default(),
         }
     });
+    let contact = |(key, contact): (&PublicKey, &Contact)| {
+        let last_heard_ms_ago = now_ms.saturating_sub(contact.heard.as_millis());
+        let status = PeerStatus {
+            reachable: last_heard_ms_ago <= PEER_SILENT_MS_MAX,
+            last_heard_ms_ago,
+            height: contact.final_index,
+            ..PeerStatus::default()
+        };
+        (key.0.to_vec(), status)
+    };
     LiveStatus {
         round: summary.round,
         pool: u32::try_from(summary.pool_transactions).unwrap_or(u32::MAX),
@@ -120,20 +137,9 @@ pub fn seen(summary: &Summary, roster: &Roster, me: PublicKey) -> LiveStatus {
 
         has_seat: summary.member,
         own_time_ms: summary.own_time.as_millis(),
-        contacts: summary
-            .contacts
-            .iter()
-            .map(|(key, contact)| {
-                let last_heard_ms_ago = now_ms.saturating_sub(contact.heard.as_millis());
-                let status = PeerStatus {
-                    reachable: last_heard_ms_ago <= PEER_SILENT_MS_MAX,
-                    last_heard_ms_ago,
-                    height: contact.final_index,
-                    ..PeerStatus::default()
-                };
-                (key.0.to_vec(), status)
-            })
-            .collect(),
+        standing: summary.standing(Timestamp(clock::now_ns())),
+        contacts: summary.contacts.iter().map(contact).collect(),
+        heard_of: summary.heard_of.iter().map(contact).collect(),
         ..LiveStatus::default()
     }
 }

@@ -19,7 +19,7 @@ use dctrl_proto::{
         ShownTo, SiteFile, SiteId,
     },
 };
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 use tonic::Streaming;
 
 use crate::{Hosting, Shown, blocking, disk, refused, ticket};
@@ -28,7 +28,7 @@ use crate::{Hosting, Shown, blocking, disk, refused, ticket};
 pub const PIECE_BYTES: usize = 512 << 10;
 /// Of uploads that no record names yet.
 const UNNAMED_BYTES_MAX: u64 = 512 << 20;
-/// For a whole upload, and for a place among those that go on.
+/// For a place among the uploads that go on, and for an upload beyond the time that its bytes earn it.
 pub(crate) const UPLOAD_TIMEOUT: Duration = Duration::from_secs(15 * 60);
 /// For each of its pieces.
 const PIECE_TIMEOUT: Duration = Duration::from_secs(60);
@@ -84,19 +84,18 @@ impl Hosting {
         let FilePiece { file, mut bytes } = next(&mut pieces).await?.unwrap_or_default();
         let FileName { site_id, name } = file.unwrap_or_default();
         require_uploader(who, &site_id)?;
-        let whole = async {
-            let place = self.upload_turn(&site_id).await;
-            while let Some(piece) = next(&mut pieces).await? {
-                bytes.extend(piece.bytes);
-                if bytes.len() > BYTES_MAX {
-                    return Err(refused(Invalid, "file.bytes", "A file has 64 MiB at most."));
-                }
+        let place = timeout(UPLOAD_TIMEOUT, self.upload_turn(&site_id)).await;
+        let (place, began) = (place.map_err(|_| too_slow())?, Instant::now());
+        while let Some(piece) = next(&mut pieces).await? {
+            bytes.extend(piece.bytes);
+            if bytes.len() > BYTES_MAX {
+                return Err(refused(Invalid, "file.bytes", "A file has 64 MiB at most."));
             }
-            Ok(place)
-        };
-        let place = timeout(UPLOAD_TIMEOUT, whole)
-            .await
-            .map_err(|_| too_slow())??;
+            let earned = Duration::from_secs(bytes.len() as u64 / dctrl_http::UPLOAD_RATE_MIN);
+            if began.elapsed() > UPLOAD_TIMEOUT + earned {
+                return Err(too_slow());
+            }
+        }
         self.keep(FileName { site_id, name }, bytes, None, place)
             .await
     }

@@ -18,8 +18,8 @@
 //! The owner of [`Gossip`] has the sockets and TLS links and polls them. Other
 //! threads have an [`Outlet`], and a [`Waker`] that ends the owner's sleep.
 //!
-//! Delivery is not guaranteed. Messages for a slow or absent peer wait in a bounded queue that
-//! drops the oldest first: consensus requests what it lacks, and the newest messages help it most.
+//! Delivery is not guaranteed. Messages for a slow or absent peer wait a few seconds in a bounded
+//! queue that drops the oldest first: consensus requests what it lacks, and the newest messages help it most.
 
 mod acceptor;
 mod callers;

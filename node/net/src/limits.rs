@@ -80,6 +80,10 @@ pub const PEER_QUEUE_FRAMES_MAX: usize = 1_000;
 /// Gossip bytes that wait for one peer before the oldest is dropped.
 pub const PEER_QUEUE_BYTES_MAX: usize = 16 * FRAME_BYTES_MAX;
 
+/// How long a gossip message waits for its peer. One that comes back after longer fetches what it lacks
+/// at the speed of its link, and is not sent a flood of old messages by everybody at once.
+pub(crate) const PEER_QUEUE_AGE_MAX: std::time::Duration = std::time::Duration::from_secs(10);
+
 /// The most gossip peers of one node. The same number again may be in the process of leaving.
 pub const PEERS_MAX: usize = 64;
 

@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 
 use bytes::Bytes;
 use dctrl_consensus::{
-    Certificate, FinalBlock, Limits, Message,
+    Certificate, FinalBlock, Message,
     message::{self, Blocks, BlocksGone},
 };
 use dctrl_proto::v1::BlockPayload;
@@ -16,8 +16,8 @@ use crate::{History, Unusable};
 /// Long blocks that stay in memory while peers fetch them.
 const LONG_BLOCKS_MAX: usize = 4;
 
-/// Serves blocks like [`serve_blocks`], but reads a block that is longer than a
-/// message only once, not again for each of its parts.
+/// Serves blocks like [`serve_blocks`], but reads a block that is longer than an
+/// answer only once, not again for each of its parts.
 #[derive(Debug, Default)]
 pub struct BlockServer {
     /// Encoded, by height; the most recently used is last.
@@ -34,7 +34,7 @@ impl BlockServer {
         history: &H,
         index: u64,
         offset: u64,
-        limits: &Limits,
+        room: usize,
     ) -> Result<Bytes, Unusable<H::Error>> {
         let kept = self.long.iter().position(|(height, _)| *height == index);
         let block = match kept.and_then(|at| self.long.remove(at)) {
@@ -42,11 +42,10 @@ impl BlockServer {
             None => final_block(history, index)?.map_or_else(Bytes::new, |it| it.encode().into()),
         };
         let start = usize::try_from(offset).unwrap_or(usize::MAX);
-        if block.len() <= limits.message_bytes_max || start >= block.len() {
-            return serve_blocks(history, index, offset, limits);
+        if block.len() <= room || start >= block.len() {
+            return serve_blocks(history, index, offset, room);
         }
-        // After a shorter part, the peer would begin the block again with another node.
-        let end = block.len().min(start + limits.message_room());
+        let end = block.len().min(start + room);
         let bytes = block.slice(start..end);
         if end < block.len() {
             self.long.push_back((index, block));
@@ -71,7 +70,7 @@ pub fn serve_blocks<H: History>(
     history: &H,
     index: u64,
     offset: u64,
-    limits: &Limits,
+    room: usize,
 ) -> Result<Bytes, Unusable<H::Error>> {
     // Of very old blocks only the header is kept; and what comes behind the
     // state that was taken over begins with that.
@@ -86,7 +85,7 @@ pub fn serve_blocks<H: History>(
             None
         })
     });
-    let answer = message::blocks_answer(index, offset, blocks, limits);
+    let answer = message::blocks_answer(index, offset, blocks, room);
     match failed {
         Some(error) => Err(error),
         None => Ok(answer),

@@ -1,13 +1,13 @@
 //! What is said to the same peers at once leaves in one frame.
 
 use bytes::Bytes;
-use dctrl_consensus::Recipient;
+use dctrl_consensus::{Recipient, message::travels_alone};
 
 use crate::{Application, Network, Pipeline, Surroundings, frame};
 
 impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
     /// Queues a message for the next frame.
-    pub fn send(&mut self, to: Recipient, message: Bytes) {
+    pub(crate) fn send(&mut self, to: Recipient, message: Bytes) {
         self.outgoing.push((to, message));
     }
 
@@ -21,6 +21,7 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
         for (to, message) in std::mem::take(&mut self.outgoing) {
             waiting.push(message);
             let fits = last.is_none_or(|last| last == to)
+                && (waiting.len() == 1 || !waiting.iter().any(|it| travels_alone(it)))
                 && waiting.len() <= frame::MESSAGES_MAX
                 && frame::length(&waiting) <= self.rules.frame_bytes_max;
             if !fits {

@@ -34,8 +34,20 @@ impl<A: Application, W: Surroundings<A>> Pipeline<A, W> {
                 self.batch.prune(through);
                 self.filling.any = true;
             }
-            Output::ServeBlocks { to, index, offset } => {
-                around.serve(to, Question::Blocks { index, offset });
+            Output::ServeBlocks {
+                to,
+                index,
+                offset,
+                room,
+            } => {
+                around.serve(
+                    to,
+                    Question::Blocks {
+                        index,
+                        offset,
+                        room,
+                    },
+                );
             }
             Output::ServeState { to, question } => around.serve(to, Question::State(question)),
             Output::Install(Install::Finish(finish)) => self.take_over(around, &finish, queue)?,

@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use dctrl_consensus::{
-    BlockHeader, Certificate, Core, EpochStart, Finish, ForkProof, Install, PublicKey, Recipient,
-    RefusalReason, Timestamp, snapshot::StateQuestion,
+    BlockHeader, Certificate, Core, EpochStart, Finish, ForkProof, Input, Install, PublicKey,
+    Recipient, RefusalReason, Timestamp, flow::Topic, snapshot::StateQuestion,
 };
 use dctrl_ledger::{ChangeSet, StateRead};
 
@@ -141,9 +141,23 @@ pub enum Question {
         index: u64,
         /// How many bytes of the answer the peer has.
         offset: u64,
+        /// How many bytes of blocks the answer may hold.
+        room: usize,
     },
     /// Something about the state of a seal.
     State(StateQuestion),
+}
+
+impl Question {
+    /// The input with which the core sends `message` to the peer that has asked this.
+    #[must_use]
+    pub fn answered(&self, to: PublicKey, message: Bytes) -> Input {
+        let topic = match self {
+            Self::Blocks { .. } => Topic::Blocks,
+            Self::State(_) => Topic::State,
+        };
+        Input::Answer { to, topic, message }
+    }
 }
 
 /// Reads for peers, and takes over a state, in parallel with the pipeline.

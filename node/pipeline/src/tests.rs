@@ -244,7 +244,9 @@ fn a_long_block_is_read_once_for_a_peer_that_fetches_it_in_parts() {
     let (history, mut server) = (OneBlock(long, Cell::new(0)), BlockServer::default());
     let mut offset = 0;
     while !stream.is_empty() {
-        let answer = server.answer(&history, 1, offset, &limits).unwrap();
+        let answer = server
+            .answer(&history, 1, offset, limits.message_room())
+            .unwrap();
         assert!(answer.len() <= limits.message_bytes_max);
         let bytes = stream.split_to(stream.len().min(limits.message_room()));
         let length = bytes.len() as u64;

@@ -36,11 +36,12 @@ use dctrl_settings::{
     Config,
     home::{self, CLIENT_SETTINGS},
 };
-use dctrl_store::{Options, Store, StoreError};
+use dctrl_store::{Options, SideStores, Store, StoreError};
 use ring::digest::{Context, SHA256};
 use thiserror::Error;
 
-use crate::log_folder;
+use crate::{Step, log_folder};
+pub(crate) use archive::write_into;
 pub use archive::{Archive, archive, archives, for_undoing, is_on_data_disk};
 pub use key::recovery_key;
 pub use restore::{restore, scratch_folder};
@@ -54,6 +55,8 @@ const GUARD: &str = "node.key.instance";
 const VAULT: &str = "vault";
 const DATA: &str = "data";
 const FILES: &str = "files";
+/// Only the last backup before a move has this.
+const MOVED: &str = "moved";
 /// Bytes that are copied at once.
 const PIECE_BYTES: usize = 1 << 20;
 
@@ -228,7 +231,11 @@ fn contents(config: &Config, extent: Extent) -> Result<Contents, BackupError> {
                 Some(held) => (held.folder.clone(), held.height, Box::new(held)),
                 None => {
                     let store = Store::open(&config.data, &Options::default())?;
-                    let held = dctrl_control::hold_intact(&store).map_err(at(&config.data))?;
+                    let held = dctrl_control::hold_intact(&store, &SideStores::new(&config.data))
+                        .map_err(at(&config.data))?;
+                    if matches!(Step::read(config), Some(Step::Moved { .. })) {
+                        locations.push((MOVED, crate::file(config)));
+                    }
                     (held.folder(), held.height(), Box::new(held))
                 }
             };

@@ -10,6 +10,7 @@ pub mod clock_leap;
 pub mod db;
 pub mod log_folder;
 mod lost;
+pub mod moving;
 pub mod plan;
 pub mod replay;
 pub mod revocations;
@@ -72,6 +73,15 @@ pub enum Step {
     },
     /// Start afresh with the key that waits in the log folder.
     Rejoin,
+    /// Go on with the key that waits in the log folder, and keep everything else.
+    NewKey,
+    /// The node has moved to another computer, so it must not run here.
+    Moved {
+        /// The number of its disk, which goes with it.
+        instance: u64,
+        /// When it stopped here.
+        time_ms: u64,
+    },
 }
 
 fn file(config: &Config) -> PathBuf {
@@ -101,6 +111,11 @@ fn lost_recoveries(config: &Config, store: &Store) -> Option<u32> {
 /// The key with which a node joins again.
 pub fn next_key(config: &Config) -> PathBuf {
     config.log.dir.join("next.key")
+}
+
+/// The key that a node has proposed as its next.
+pub fn new_key(config: &Config) -> PathBuf {
+    config.log.dir.join("new.key")
 }
 
 fn roster_file(config: &Config) -> PathBuf {
@@ -227,6 +242,13 @@ pub fn before_opening(config: &Config) -> anyhow::Result<()> {
             Step::Replayed => set_data_aside(config).map(|_| Some(Step::Cleared))?,
             Step::Cleared => rewind::move_in(config).map(|()| Some(Step::Rewound))?,
             Step::Superseded { index, time_ms } => give_way(config, index, time_ms)?,
+            Step::Moved { .. } => anyhow::bail!(moving::MOVED),
+            Step::NewKey => {
+                if new_key(config).exists() {
+                    home::save_key(&Identity::load(&new_key(config))?, &config.key)?;
+                }
+                home::remove(&new_key(config)).map(|()| None)?
+            }
             Step::Rejoin => {
                 let (next, aside) = (Identity::load(&next_key(config))?, set_data_aside(config)?);
                 fs::copy(&config.key, aside.join("node.key"))?;

@@ -68,7 +68,7 @@ pub fn take_over(config: &Config, gateway: &Gateway, uptime: Duration) -> anyhow
         status.height > 0 || roster.nodes.len() > 1,
         t!("recorded-incident-no-data")
     );
-    let contact = |node: &RosterNode| live.contacts.get(node.key());
+    let contact = |node: &RosterNode| live.peer(node.key());
     let is_heard = |node: &&RosterNode| contact(node).is_some_and(|peer| peer.reachable);
     let ahead = |node: &RosterNode| {
         contact(node).map_or(0, |peer| peer.height.saturating_sub(status.height))
@@ -143,6 +143,18 @@ pub fn rewind(config: &Config, gateway: &Gateway) -> anyhow::Result<Plan> {
     Ok(Plan {
         step: Step::Rewind,
         lines,
+        is_certain: true,
+    })
+}
+
+/// Plans to take the seat back from a copy of this node, or explains why there is no need.
+pub fn reclaim(gateway: &Gateway) -> anyhow::Result<Plan> {
+    incident(gateway, "copy").context("No copy has taken this server's seat.")?;
+    let line = "This server asks the others for its seat, which takes up to a minute. The copy is then \
+                shut out, so make sure that it is the copy that you no longer need.";
+    Ok(Plan {
+        step: Step::NewDisk,
+        lines: vec![line.to_owned()],
         is_certain: true,
     })
 }

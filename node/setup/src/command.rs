@@ -1,5 +1,7 @@
 //! `dctrl-node setup`: the wizard as one command.
 
+use std::path::PathBuf;
+
 use anyhow::Context as _;
 use dctrl_settings::home::{CLIENT_SETTINGS, SettingsArg};
 use dctrl_web::server::{Address, EmailSettings, wizard::Answers};
@@ -10,10 +12,10 @@ use super::{Ports, wizard};
 #[derive(Debug, clap::Args)]
 pub struct SetupCommand {
     /// The club's name.
-    #[arg(long, value_name = "NAME", required_unless_present = "join")]
+    #[arg(long, value_name = "NAME", required_unless_present_any = ["join", "founded"])]
     club: Option<String>,
     /// The name of its first administrator, who runs this server.
-    #[arg(long, value_name = "NAME", required_unless_present = "join")]
+    #[arg(long, value_name = "NAME", required_unless_present_any = ["join", "founded"])]
     admin: Option<String>,
     /// The club's currency.
     #[arg(long, default_value = "EUR")]
@@ -25,6 +27,9 @@ pub struct SetupCommand {
     /// option alone.
     #[arg(long, value_name = "LINK")]
     join: Option<String>,
+    /// Run the node of a federation that you have founded with others in this folder.
+    #[arg(long, value_name = "FOLDER", requires = "smtp", conflicts_with_all = ["join", "club", "admin"])]
+    founded: Option<PathBuf>,
     /// The name or address at which members and machines reach this server [default: its address in its network]
     #[arg(long, value_name = "HOST")]
     address: Option<String>,
@@ -71,14 +76,18 @@ impl SetupCommand {
             https_port: self.ports.https_port.or(waiting_at),
             ..self.ports
         };
+        // A founder's names and address are in the genesis.
+        let known = self.founded.as_ref().map(|_| String::new());
         let answers = Answers {
             club: self
                 .club
+                .or(known.clone())
                 .context("name your club with --club")?
                 .trim()
                 .to_owned(),
             admin: self
                 .admin
+                .or(known.clone())
                 .context("name yourself with --admin")?
                 .trim()
                 .to_owned(),
@@ -89,6 +98,7 @@ impl SetupCommand {
                 host: self
                     .domain
                     .or(self.address)
+                    .or(known)
                     .unwrap_or_else(|| ports.own_address().to_string()),
             },
             email: EmailSettings {
@@ -104,7 +114,10 @@ impl SetupCommand {
             },
             invitation: self.join,
         };
-        let done = super::install(&file, ports, &answers)?;
+        let done = match &self.founded {
+            Some(folder) => super::founded::install(folder, &file, ports, answers)?,
+            None => super::install(&file, ports, &answers)?,
+        };
         let mut text = format!("Wrote {}.\n", file.display());
         text += &format!(
             "The command line reaches it with `dctrl --config {}`.\n",

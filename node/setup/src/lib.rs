@@ -9,6 +9,7 @@ mod command;
 pub mod edit;
 pub mod first_club;
 pub mod forms;
+mod founded;
 pub mod join;
 pub mod owner;
 pub mod restore;
@@ -27,7 +28,7 @@ use dctrl_host::clock::{now_ms, now_s};
 use dctrl_proto::{
     genesis::{cluster_id, standard_policy},
     protocol_version::NEWEST,
-    v1::{Genesis, Member, MemberStatus, Node, NodeOperator},
+    v1::{Genesis, Member, MemberId, MemberStatus, Node, NodeOperator},
 };
 use dctrl_recovery::backup;
 use dctrl_settings::{Config, home, socket_address};
@@ -55,6 +56,18 @@ pub type Restart = std::sync::Arc<dyn Fn() + Send + Sync>;
 
 /// The longest name of a club or person, in characters.
 const NAME_MAX: usize = 60;
+
+/// The settings of every new server, whose files lie beside them.
+const FILES: [(&str, &str); 8] = [
+    ("genesis", "genesis.json"),
+    ("key", "node.key"),
+    ("data", "data"),
+    ("log.dir", "log"),
+    ("vault.file", "vault"),
+    ("vault.key_file", "vault.key"),
+    ("operator.key", "operator.key"),
+    ("api.readers", "known"),
+];
 
 /// Where a new server listens.
 #[derive(Clone, Copy, Debug, clap::Args)]
@@ -99,17 +112,7 @@ impl Ports {
     fn draft(self) -> Draft {
         let mut draft = Draft::new();
         let endpoint = |offset| format!("tcp://{}", SocketAddr::new(self.bind, self.port + offset));
-        let files = [
-            ("genesis", "genesis.json"),
-            ("key", "node.key"),
-            ("data", "data"),
-            ("log.dir", "log"),
-            ("vault.file", "vault"),
-            ("vault.key_file", "vault.key"),
-            ("operator.key", "operator.key"),
-            ("api.readers", "known"),
-        ];
-        files
+        FILES
             .into_iter()
             .for_each(|(key, value)| draft.set(key, value));
         let addresses = [
@@ -225,12 +228,8 @@ fn check_names(answers: &Answers) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Checks the answers, and writes all files around the settings `file`.
-fn install(file: &Path, ports: Ports, answers: &Answers) -> anyhow::Result<Installed> {
-    check_names(answers)?;
-    let mut draft = ports.draft();
-    let host = draft.set_address(&answers.address, ports.pages(), Some(ports.https()))?;
-    draft.set_email(&answers.email)?;
+/// The settings of a new server, if they are valid and no server is in their place.
+fn checked(draft: &Draft, file: &Path) -> anyhow::Result<Config> {
     let config = draft.read(file)?;
     ensure!(
         [file, &config.data, &config.key, &config.genesis]
@@ -242,6 +241,44 @@ fn install(file: &Path, ports: Ports, answers: &Answers) -> anyhow::Result<Insta
         )
     );
     config.validate()?;
+    Ok(config)
+}
+
+/// Writes the files of a new server, and its settings last. `keys` are the node's and the operator's.
+fn finish(
+    mut draft: Draft,
+    config: &Config,
+    genesis: &Genesis,
+    keys: [&Identity; 2],
+    member_id: &MemberId,
+    answers: &Answers,
+) -> anyhow::Result<Installed> {
+    write_files(config, genesis, keys, answers)?;
+    let recovery_key = backup::recovery_key(config)?;
+    backup::key::confirm(config, &recovery_key)?;
+    draft.set("operator.member", member_id.as_str());
+    draft.save(&config.file)?;
+    let link = sign_in::link(
+        keys[1],
+        member_id.clone(),
+        &cluster_id(genesis),
+        sign_in::HOURS_MAX,
+    );
+    Ok(Installed {
+        url: config.pages_url(),
+        sign_in: link.path(),
+        recovery_key,
+        join_code: None,
+    })
+}
+
+/// Checks the answers, and writes all files around the settings `file`.
+fn install(file: &Path, ports: Ports, answers: &Answers) -> anyhow::Result<Installed> {
+    check_names(answers)?;
+    let mut draft = ports.draft();
+    let host = draft.set_address(&answers.address, ports.pages(), Some(ports.https()))?;
+    draft.set_email(&answers.email)?;
+    let config = checked(&draft, file)?;
     let invitation = answers
         .invitation
         .as_deref()
@@ -276,21 +313,16 @@ fn install(file: &Path, ports: Ports, answers: &Answers) -> anyhow::Result<Insta
         }
     };
     club.iter().try_for_each(|club| club.save(&config))?;
-    write_files(&config, &genesis, [&node, &operator], answers)?;
-    let recovery_key = backup::recovery_key(&config)?;
-    backup::key::confirm(&config, &recovery_key)?;
-    draft.set("operator.member", own.operator.member_id.as_str());
-    draft.save(file)?;
-    let link = sign_in::link(
-        &operator,
-        own.operator.member_id.clone(),
-        &cluster_id(&genesis),
-        sign_in::HOURS_MAX,
-    );
+    let member_id = &own.operator.member_id;
     Ok(Installed {
-        url: config.pages_url(),
-        sign_in: link.path(),
-        recovery_key,
         join_code: club.is_none().then(|| own.code()),
+        ..finish(
+            draft,
+            &config,
+            &genesis,
+            [&node, &operator],
+            member_id,
+            answers,
+        )?
     })
 }

@@ -166,7 +166,7 @@ impl Parts {
     fn control(&self, socket: UnixListener, operations: &Arc<Operations>) -> JoinHandle<()> {
         tokio::spawn(dctrl_control::serve(
             socket,
-            self.gateway.store.clone(),
+            (self.gateway.store.clone(), self.chains.stores()),
             self.vault.as_ref().map(|started| started.vault.clone()),
             operations.clone().handler(),
             self.vault.as_ref().and_then(StartedVault::dispatch),
@@ -262,7 +262,7 @@ impl Parts {
         }
         Ok(Started {
             jobs,
-            restore: tokio::spawn(operations.clone().finish_restore()),
+            restore: tokio::spawn(operations.clone().finish_steps()),
             partner_calls,
             chains: chains.transpose()?,
             hosting: working,

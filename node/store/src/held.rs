@@ -13,6 +13,7 @@ use rocksdb::checkpoint::Checkpoint;
 
 use crate::columns::JOURNAL;
 use crate::error::{StoreError, read_error};
+use crate::side_stores::SideStores;
 use crate::store::Store;
 
 /// In the store's folder.
@@ -22,9 +23,23 @@ pub(crate) const FOLDER: &str = "held";
 pub struct Held {
     store: Store,
     height: u64,
+    /// The stores whose copies lie within this one's.
+    included: Vec<Self>,
 }
 
 impl Held {
+    /// Adds a copy of a side chain's store, where it belongs in a data folder.
+    ///
+    /// # Errors
+    /// As [`Store::hold`].
+    pub fn include(&mut self, name: &str, store: &Store) -> Result<(), StoreError> {
+        let (held, folder) = (store.hold()?, self.folder().join(SideStores::FOLDER));
+        fs::create_dir_all(&folder).map_err(at(&folder))?;
+        fs::rename(held.folder(), folder.join(name)).map_err(at(&folder))?;
+        self.included.push(held);
+        Ok(())
+    }
+
     /// The folder of the frozen copy.
     #[must_use]
     pub fn folder(&self) -> PathBuf {
@@ -61,6 +76,7 @@ impl Store {
         let mut held = Held {
             store: self.clone(),
             height: 0,
+            included: Vec::new(),
         };
         forget(self.home()).map_err(at(&folder))?;
         // Held so that no batch is written in between, and no segment given up.

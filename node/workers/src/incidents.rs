@@ -34,9 +34,6 @@ const POLL: Duration = Duration::from_secs(1);
 /// After a start, nobody is missed for this long.
 const GRACE: Duration = Duration::from_secs(12);
 
-/// A block within this time shows that there is a quorum, whomever this node hears.
-const MOVING: Duration = Duration::from_secs(10);
-
 /// The clock is wrong if it disagrees with so many fresh blocks in a row.
 const SAMPLES: usize = 3;
 
@@ -98,8 +95,8 @@ pub struct IncidentWatch {
     raised: Health,
     set_halt: Box<dyn Fn(Option<Refusal>) + Send>,
     started: Instant,
-    /// The last final height, and since when it is that.
-    height: Option<(u64, Option<Instant>)>,
+    /// The last final height.
+    height: Option<u64>,
     /// By how much the clock was ahead of the last fresh blocks, in milliseconds.
     skews: VecDeque<i64>,
     was_caught_up: bool,
@@ -126,19 +123,18 @@ impl IncidentWatch {
         }
     }
 
-    /// Notes a new block, and returns whether there was one lately.
-    fn follow(&mut self, status: &Status, is_caught_up: bool) -> bool {
-        let (height, since) = self.height.get_or_insert((status.final_height, None));
-        if *height != status.final_height {
-            (*height, *since) = (status.final_height, Some(Instant::now()));
-            if is_caught_up && self.was_caught_up {
-                self.skews
-                    .push_front(status.clock_ms.cast_signed() - status.time_ms.cast_signed());
-                self.skews.truncate(SAMPLES);
-            }
+    /// Compares the clock with a new block.
+    fn follow(&mut self, status: &Status, is_caught_up: bool) {
+        let is_new = self
+            .height
+            .replace(status.final_height)
+            .is_some_and(|it| it != status.final_height);
+        if is_new && is_caught_up && self.was_caught_up {
+            self.skews
+                .push_front(status.clock_ms.cast_signed() - status.time_ms.cast_signed());
+            self.skews.truncate(SAMPLES);
         }
         self.was_caught_up = is_caught_up;
-        since.is_some_and(|since| since.elapsed() < MOVING)
     }
 }
 
@@ -171,7 +167,7 @@ impl Worker for IncidentWatch {
         let is_caught_up = has_waited
             && heard.peek().is_some()
             && heard.all(|peer| peer.height <= status.final_height);
-        let is_moving = self.follow(&status, is_caught_up);
+        self.follow(&status, is_caught_up);
         let state = self.gateway.store.snapshot();
         let roster = query::roster(&state);
         let skew_ms = self.skews.iter().copied().min_by_key(|skew| skew.abs());
@@ -188,7 +184,6 @@ impl Worker for IncidentWatch {
             status,
             live,
             has_waited,
-            is_moving,
         });
         let before = std::mem::replace(&mut self.board.lock().incidents, found.clone());
         let refusal = |why| Refusal::rule(RefusalCode::Unavailable, "node.halted", why);

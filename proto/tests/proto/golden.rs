@@ -201,6 +201,7 @@ fn changes() -> [(&'static str, NodeChange); 5] {
         new_key: vec![6; 32],
         new_curve_key: vec![7; 32],
         instance: 0,
+        proof: Vec::new(),
     });
     let change = |kind| NodeChange {
         kind: Some(kind),

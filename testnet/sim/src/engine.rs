@@ -5,6 +5,7 @@
 
 use bytes::Bytes;
 use dctrl_consensus::event::Event;
+use dctrl_consensus::flow::Topic;
 use dctrl_consensus::message::VerifiedMessage;
 use dctrl_consensus::snapshot::StateQuestion;
 use dctrl_consensus::{
@@ -24,6 +25,11 @@ pub(crate) enum Stimulus {
     Hear {
         from: Seat,
         message: VerifiedMessage,
+    },
+    Answer {
+        to: Seat,
+        topic: Topic,
+        message: Bytes,
     },
     Wake,
     Persisted(u64),
@@ -45,12 +51,24 @@ pub(crate) enum Stimulus {
 #[derive(Debug)]
 pub(crate) enum Effect {
     Record(u64),
-    Send { to: Vec<Seat>, bytes: Bytes },
+    Send {
+        to: Vec<Seat>,
+        bytes: Bytes,
+    },
     Execute(Block),
     Final(Certificate),
     Diverged(u64),
     Epoch(EpochStart),
-    ServeState { to: Seat, question: StateQuestion },
+    ServeBlocks {
+        to: Seat,
+        index: u64,
+        offset: u64,
+        room: usize,
+    },
+    ServeState {
+        to: Seat,
+        question: StateQuestion,
+    },
     Install(Install),
     WakeAt(Timestamp),
 }
@@ -106,6 +124,11 @@ impl Engine {
                 from: self.people.key(from),
                 message,
             },
+            Stimulus::Answer { to, topic, message } => Input::Answer {
+                to: self.people.key(to),
+                topic,
+                message,
+            },
             Stimulus::Wake => Input::Wake,
             Stimulus::Persisted(through) => Input::Persisted { through },
             Stimulus::Executed { index, outcome } => Input::Executed { index, outcome },
@@ -142,8 +165,18 @@ impl Engine {
             | Output::Amnesia { .. }
             | Output::Entrusted { .. }
             | Output::Refused { .. }
-            | Output::Prune { .. }
-            | Output::ServeBlocks { .. } => return None,
+            | Output::Prune { .. } => return None,
+            Output::ServeBlocks {
+                to,
+                index,
+                offset,
+                room,
+            } => Effect::ServeBlocks {
+                to: self.people.seat(&to)?,
+                index,
+                offset,
+                room,
+            },
             Output::WakeAt(time) => Effect::WakeAt(time),
             Output::Epoch(start) => Effect::Epoch(start),
             Output::ServeState { to, question } => Effect::ServeState {

@@ -15,9 +15,9 @@ use crate::puppet::Puppet;
 /// What an experiment decides and watches. Processes are counted on their own:
 /// two of them may sit on one seat.
 pub(crate) trait Experiment {
-    /// Nanoseconds that a message takes from one process to another; `None`
+    /// Nanoseconds that a message of so many bytes takes from one process to another; `None`
     /// where it is lost.
-    fn delay(&mut self, from: usize, to: usize, now: u64) -> Option<u64>;
+    fn delay(&mut self, from: usize, to: usize, now: u64, bytes: usize) -> Option<u64>;
     /// What a process hears of a message.
     fn heard(&self, _process: usize, message: &Rc<Message>) -> Message {
         Message::clone(message)
@@ -71,7 +71,16 @@ impl<E: Experiment> Lab<E> {
         ordering: Ordering,
         experiment: E,
     ) -> Self {
-        let setting = Setting::new(nodes, ordering, false);
+        Self::with(
+            Setting::new(nodes, ordering, false),
+            seats,
+            down,
+            experiment,
+        )
+    }
+
+    /// The same with a setting of the experiment's own.
+    pub(crate) fn with(setting: Setting, seats: &[Seat], down: &[bool], experiment: E) -> Self {
         let processes = seats.iter().zip(down).map(|(seat, down)| Process {
             seat: *seat,
             puppet: Puppet::new(&setting, *seat),
@@ -146,8 +155,12 @@ impl<E: Experiment> Lab<E> {
         }
         let date = clock::right(self.now);
         let one = &mut self.processes[process];
+        let before = one
+            .puppet
+            .wake_at
+            .filter(|_| !matches!(stimulus, Stimulus::Wake));
         let sent = one.puppet.step(&self.setting, date, stimulus);
-        let wake_at = one.puppet.wake_at;
+        let wake_at = one.puppet.wake_at.filter(|at| Some(*at) != before);
         for block in std::mem::take(&mut one.puppet.executed) {
             self.experiment.executed(process, self.now, &block);
         }
@@ -159,7 +172,7 @@ impl<E: Experiment> Lab<E> {
             for target in 0..self.processes.len() {
                 let seat = self.processes[target].seat;
                 if to.contains(&seat) && seat != self.processes[process].seat {
-                    self.transmit(process, target, &message);
+                    self.transmit(process, target, &message, bytes.len());
                 }
             }
         }
@@ -169,8 +182,8 @@ impl<E: Experiment> Lab<E> {
         }
     }
 
-    fn transmit(&mut self, from: usize, to: usize, message: &Rc<Message>) {
-        if let Some(delay) = self.experiment.delay(from, to, self.now) {
+    fn transmit(&mut self, from: usize, to: usize, message: &Rc<Message>, bytes: usize) {
+        if let Some(delay) = self.experiment.delay(from, to, self.now, bytes) {
             let message = Rc::clone(message);
             self.plan(self.now + delay, Happening::Hear { from, to, message });
         }

@@ -30,6 +30,7 @@ pub mod dues;
 mod engine;
 pub mod full;
 pub mod grid;
+pub mod home;
 pub mod insiders;
 mod lab;
 pub mod latency;

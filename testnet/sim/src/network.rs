@@ -1,11 +1,14 @@
 //! The network: who reaches whom, and what the links do to a message.
 
+mod uplinks;
+
 use std::collections::VecDeque;
 use std::rc::Rc;
 
 use bytes::Bytes;
 use dctrl_consensus::Message;
 
+pub(crate) use self::uplinks::Uplinks;
 use crate::engine::{Seat, Setting};
 use crate::marks::{Mark, Marks};
 use crate::prng::Prng;
@@ -18,6 +21,7 @@ const REPLAYABLE_MAX: usize = 16;
 #[derive(Debug)]
 pub(crate) struct Parcel {
     pub(crate) number: u64,
+    bytes: usize,
     pub(crate) message: Option<Message>,
 }
 
@@ -35,6 +39,8 @@ pub(crate) struct Way {
 #[derive(Debug, Default)]
 pub(crate) struct Network {
     parcels: u64,
+    /// Set if the nodes are on home connections until everything heals.
+    uplinks: Option<Uplinks>,
     /// Per sender, what it sent last.
     sent: Vec<VecDeque<Rc<Parcel>>>,
 }
@@ -43,8 +49,13 @@ impl Network {
     pub(crate) fn new(seats: usize) -> Self {
         Self {
             parcels: 0,
+            uplinks: None,
             sent: vec![VecDeque::new(); seats],
         }
+    }
+
+    pub(crate) fn with(self, uplinks: Option<Uplinks>) -> Self {
+        Self { uplinks, ..self }
     }
 
     /// Packs bytes, and remembers them.
@@ -52,6 +63,7 @@ impl Network {
         self.parcels += 1;
         let parcel = Rc::new(Parcel {
             number: self.parcels,
+            bytes: bytes.len(),
             message: setting.decode(bytes),
         });
         let sent = &mut self.sent[from];
@@ -65,9 +77,9 @@ impl Network {
     /// One node sends to another, and the link does what it does: what arrives,
     /// and when.
     pub(crate) fn carry(
-        &self,
+        &mut self,
         links: &Links,
-        way: Way,
+        mut way: Way,
         parcel: &Rc<Parcel>,
         chance: &mut Prng,
         marks: &mut Marks,
@@ -83,6 +95,13 @@ impl Network {
                 CutKind::Flickering { .. } => Mark::CutFlickering,
             });
             return Vec::new();
+        }
+        if let Some(uplinks) = self.uplinks.as_mut().filter(|_| now < way.heal_at) {
+            let Some(left_at) = uplinks.send(now, from, to, parcel.bytes) else {
+                marks.hit(Mark::Lost);
+                return Vec::new();
+            };
+            way.now = left_at;
         }
         let arrive = |parcel: &Rc<Parcel>, chance: &mut Prng, marks: &mut Marks| {
             (arrival(links, way, chance, marks), Rc::clone(parcel))

@@ -60,7 +60,7 @@ struct Case {
 }
 
 impl Experiment for Case {
-    fn delay(&mut self, from: usize, to: usize, now: u64) -> Option<u64> {
+    fn delay(&mut self, from: usize, to: usize, now: u64, _bytes: usize) -> Option<u64> {
         let round = usize::try_from(now / self.round_length).unwrap_or(usize::MAX);
         let cut = self.cuts.get(round);
         cut.is_none_or(|cut| cut[from] == cut[to]).then_some(DELAY)

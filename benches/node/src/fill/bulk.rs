@@ -112,6 +112,7 @@ impl Filling {
             peers: Vec::new(),
             encrypted: true,
             check_threads: 1,
+            label: Vec::new(),
         };
         let (sender, done) = watch::channel(Done::default());
         let application = Alone {

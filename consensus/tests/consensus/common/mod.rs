@@ -1,4 +1,4 @@
-//! Real engines on a perfect network of one millisecond, with real keys.
+//! Real engines on a network that loses nothing, with real keys.
 //!
 //! Execution hashes what it is given. A transaction `members 0 1 2` makes those
 //! nodes the next roster; `3:7` is node 3 on its disk 7.
@@ -12,6 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 use dctrl_consensus::crypto::sha256;
+use dctrl_consensus::flow::Topic;
 use dctrl_consensus::{
     Block, BlockHeader, Certificate, ClusterId, Config, Core, Digest, Ed25519Signer, EpochStart,
     Executed, FinalBlock, Input, Limits, Ordering, Outcome, Output, Pace, PublicKey, Recipient,
@@ -98,6 +99,7 @@ pub struct Seen {
 
 enum Item {
     Message(usize, usize, Bytes),
+    Answer(usize, Input),
     Wake(usize),
     Synced(usize, u64),
 }
@@ -119,8 +121,22 @@ pub struct Federation {
     pub forges: BTreeSet<usize>,
     /// Nodes that answer each request for blocks with one more byte of an endless block.
     pub trickles: BTreeSet<usize>,
+    /// Nodes that fill each answer with more of a block of 112 MiB.
+    pub floods: BTreeSet<usize>,
     /// How much longer an honest answer with blocks takes than other messages.
     pub blocks_delay: u64,
+    /// The time from one node to another, and what jitter adds at most.
+    pub delay: (u64, u64),
+    /// Bytes a second of each node's uplink, if it has a limit. All that it sends waits in one queue.
+    pub uplinks: BTreeMap<usize, u64>,
+    /// The bytes that were sent, including what TLS adds to each message.
+    pub carried: usize,
+    /// Nodes that know nothing of pieces, like those of the previous release.
+    pub old: BTreeSet<usize>,
+    /// The length of a state's chunks.
+    pub chunk_bytes: usize,
+    free_at: BTreeMap<usize, u64>,
+    arrives_at: BTreeMap<(usize, usize), u64>,
     /// The disks of nodes that do not speak from their first one.
     pub instances: BTreeMap<usize, u64>,
     /// What nodes do to their answers about states.
@@ -153,7 +169,15 @@ impl Federation {
             amends: BTreeSet::new(),
             forges: BTreeSet::new(),
             trickles: BTreeSet::new(),
+            floods: BTreeSet::new(),
             blocks_delay: 0,
+            delay: (MILLISECOND, 0),
+            uplinks: BTreeMap::new(),
+            carried: 0,
+            old: BTreeSet::new(),
+            chunk_bytes: 64,
+            free_at: BTreeMap::new(),
+            arrives_at: BTreeMap::new(),
             instances: BTreeMap::new(),
             lies: BTreeMap::new(),
             prunes: false,
@@ -192,6 +216,9 @@ impl Federation {
             self.now = entry.key().0;
             let item = entry.remove();
             match item {
+                Item::Message(_, to, bytes)
+                    if self.old.contains(&to) && message::travels_alone(&bytes) => {}
+                Item::Answer(node, answer) => self.step(node, answer),
                 Item::Message(from, to, bytes) if !self.down.contains(&to) => {
                     let message = message::decode(&bytes, &self.config.limits).unwrap();
                     // What is about another epoch is dropped, as a driver does.
@@ -256,7 +283,7 @@ impl Federation {
                     seen.log.push(record);
                     self.later(self.now + MILLISECOND / 10, Item::Synced(node, number));
                 }
-                Output::Send { to, message } => self.send(node, to, &message, 0),
+                Output::Send { to, message } => self.send(node, to, &message),
                 Output::Execute(block) => blocks.push(block),
                 Output::Superseded(_) => panic!("nobody takes over here"),
                 Output::Final(certificate) => {
@@ -271,13 +298,20 @@ impl Federation {
                     seen.epochs.push(start);
                 }
                 Output::Prune { through } => seen.log.retain(|record| record.number > through),
-                Output::ServeBlocks { to, index, offset } => {
-                    self.serve_blocks(node, to, index, offset)
-                }
+                Output::ServeBlocks {
+                    to,
+                    index,
+                    offset,
+                    room,
+                } => self.serve_blocks(node, to, (index, offset, room)),
                 Output::ServeState { to, question } => {
                     for answer in self.state_answers(node, question) {
                         let message = message::Message::State(answer).encode();
-                        self.send(node, Recipient::One(to), &message, 0);
+                        let topic = Topic::State;
+                        self.later(
+                            self.now,
+                            Item::Answer(node, Input::Answer { to, topic, message }),
+                        );
                     }
                 }
                 Output::Install(step) => {
@@ -311,7 +345,7 @@ impl Federation {
             .for_each(|input| self.step(node, input));
     }
 
-    fn send(&mut self, node: usize, to: Recipient, message: &Bytes, delay: u64) {
+    fn send(&mut self, node: usize, to: Recipient, message: &Bytes) {
         self.seen[node].sent += 1;
         for other in (0..self.cores.len()).filter(|&other| other != node) {
             let meant = match to {
@@ -325,30 +359,61 @@ impl Federation {
             };
             let up = !self.down.contains(&node) && !self.down.contains(&other);
             if meant && up && !self.cut.contains(&(node, other)) {
-                let delays = if self.slow.contains(&node) { 3 } else { 1 };
-                self.later(
-                    self.now + delays * MILLISECOND + delay,
-                    Item::Message(node, other, message.clone()),
-                );
+                let at = self.carry(node, other, message.len() + 26);
+                self.later(at, Item::Message(node, other, message.clone()));
             }
         }
     }
 
-    fn serve_blocks(&mut self, node: usize, to: PublicKey, index: u64, offset: u64) {
-        let (answer, delay) = if self.trickles.contains(&node) {
+    /// When so many bytes that are sent now arrive. They overtake nothing on the same link.
+    fn carry(&mut self, from: usize, to: usize, bytes: usize) -> u64 {
+        self.carried += bytes;
+        let free_at = self.free_at.entry(from).or_default();
+        let rate = self.uplinks.get(&from);
+        *free_at =
+            self.now.max(*free_at) + rate.map_or(0, |it| bytes as u64 * 1000 * MILLISECOND / it);
+        let delays = if self.slow.contains(&from) { 3 } else { 1 };
+        let jitter = self.count.wrapping_mul(0x9e37_79b9_7f4a_7c15) % (self.delay.1 + 1);
+        let arrives_at = self.arrives_at.entry((from, to)).or_default();
+        *arrives_at = (*free_at + delays * self.delay.0 + jitter).max(*arrives_at);
+        *arrives_at
+    }
+
+    fn serve_blocks(
+        &mut self,
+        node: usize,
+        to: PublicKey,
+        (index, offset, room): (u64, u64, usize),
+    ) {
+        let (message, delay) = if self.trickles.contains(&node) {
             let part = message::Blocks {
                 index,
                 offset,
                 bytes: Bytes::from_static(&[1]),
             };
             (message::Message::Blocks(part).encode(), 0)
+        } else if self.floods.contains(&node) {
+            let bytes = vec![7; room].into();
+            let part = message::Blocks {
+                index,
+                offset,
+                bytes,
+            };
+            (message::Message::Blocks(part).encode(), 0)
         } else {
-            (self.blocks_answer(node, index, offset), self.blocks_delay)
+            (
+                self.blocks_answer(node, index, offset, room),
+                self.blocks_delay,
+            )
         };
-        self.send(node, Recipient::One(to), &answer, delay);
+        let topic = Topic::Blocks;
+        self.later(
+            self.now + delay,
+            Item::Answer(node, Input::Answer { to, topic, message }),
+        );
     }
 
-    fn blocks_answer(&self, node: usize, index: u64, offset: u64) -> Bytes {
+    fn blocks_answer(&self, node: usize, index: u64, offset: u64, room: usize) -> Bytes {
         let seen = &self.seen[node];
         let first = seen.finals.first_key_value().map_or(1, |(first, _)| *first);
         let taken = seen.states.taken;
@@ -370,7 +435,7 @@ impl Federation {
                 transactions,
             }
         });
-        message::blocks_answer(index, offset, blocks, &self.config.limits)
+        message::blocks_answer(index, offset, blocks, room)
     }
 
     fn execute(&mut self, node: usize, mut block: Block) {

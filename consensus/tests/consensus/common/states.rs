@@ -17,8 +17,7 @@ use dctrl_consensus::{
 
 use super::{Federation, roster_of, signer};
 
-const CHUNK_BYTES: usize = 64;
-const CHUNKS: usize = 12;
+pub const CHUNKS: usize = 12;
 /// Seals whose states a node keeps.
 const KEPT: usize = 2;
 
@@ -101,40 +100,34 @@ impl States {
     }
 }
 
-fn content(digest: &Digest) -> Vec<u8> {
-    let mut bytes = digest.0.to_vec();
-    for part in 1_u8.. {
-        if bytes.len() >= CHUNKS * CHUNK_BYTES - 5 {
-            break;
-        }
-        bytes.extend(sha256(b"content", &[&digest.0, &[part]]).0);
-    }
-    bytes.truncate(CHUNKS * CHUNK_BYTES - 5);
+fn content(digest: &Digest, chunk_bytes: usize) -> Vec<u8> {
+    let chunk = |index: usize| {
+        let pattern = sha256(b"content", &[&digest.0, &index.to_be_bytes()]).0;
+        pattern.repeat(chunk_bytes / pattern.len())
+    };
+    let mut bytes = (0..CHUNKS).map(chunk).collect::<Vec<_>>().concat();
+    bytes.truncate(CHUNKS * chunk_bytes - 5);
     bytes
 }
 
-fn manifest(height: u64, state_digest: Digest, content: &[u8]) -> StateManifest {
-    StateManifest {
-        height,
-        state_digest,
-        bytes: content.len() as u64,
-        chunk_bytes: u32::try_from(CHUNK_BYTES).unwrap(),
-        chunks: content.chunks(CHUNK_BYTES).map(chunk_digest).collect(),
-    }
-}
-
-/// A node's manifest of the state behind a block.
-fn manifest_of(certificate: &Certificate, lie: Option<Lie>) -> (StateManifest, Vec<u8>) {
-    let header = &certificate.header;
-    let mut content = content(&header.state_digest);
-    if lie == Some(Lie::OtherManifest) {
-        content[100] ^= 1;
-    }
-    let manifest = manifest(header.index, header.state_digest, &content);
-    (manifest, content)
-}
-
 impl Federation {
+    /// A node's manifest of the state behind a block.
+    fn manifest_of(&self, certificate: &Certificate, lie: Option<Lie>) -> (StateManifest, Vec<u8>) {
+        let header = &certificate.header;
+        let mut content = content(&header.state_digest, self.chunk_bytes);
+        if lie == Some(Lie::OtherManifest) {
+            content[100] ^= 1;
+        }
+        let manifest = StateManifest {
+            height: header.index,
+            state_digest: header.state_digest,
+            bytes: content.len() as u64,
+            chunk_bytes: u32::try_from(self.chunk_bytes).unwrap(),
+            chunks: content.chunks(self.chunk_bytes).map(chunk_digest).collect(),
+        };
+        (manifest, content)
+    }
+
     /// Whether the node stops now.
     pub fn crashes(&mut self, node: usize) -> bool {
         match &mut self.crash {
@@ -184,7 +177,7 @@ impl Federation {
             _ => kept.collect(),
         };
         let offer = |mut certificate: Certificate| {
-            let manifest = manifest_of(&certificate, lie).0.digest();
+            let manifest = self.manifest_of(&certificate, lie).0.digest();
             match lie {
                 Some(Lie::ForgedCertificate) => {
                     let other = signer(node).sign(b"something else");
@@ -224,7 +217,7 @@ impl Federation {
         lie: Option<Lie>,
     ) -> Option<(StateManifest, Vec<u8>)> {
         let kept = self.seen[node].states.kept.values();
-        let mut kept = kept.map(|certificate| manifest_of(certificate, lie));
+        let mut kept = kept.map(|certificate| self.manifest_of(certificate, lie));
         kept.find(|(one, _)| one.digest() == manifest)
     }
 
@@ -247,7 +240,10 @@ impl Federation {
         let Some((_, content)) = self.kept(node, manifest, lie) else {
             return StateAnswer::Gone { manifest };
         };
-        let chunk = content.chunks(CHUNK_BYTES).nth(index as usize).unwrap();
+        let chunk = content
+            .chunks(self.chunk_bytes)
+            .nth(index as usize)
+            .unwrap();
         let mut bytes = Bytes::copy_from_slice(chunk);
         match lie {
             Some(Lie::WrongChunk) => bytes = flipped(&bytes),
@@ -293,7 +289,7 @@ impl Federation {
                 let (of, there) = states.staged.as_ref().unwrap();
                 assert_eq!(there.len(), of.chunks.len());
                 let all: Vec<u8> = there.values().flatten().copied().collect();
-                let holds = all == content(&of.state_digest);
+                let holds = all == content(&of.state_digest, self.chunk_bytes);
                 if !holds {
                     states.staged = None;
                 }

@@ -8,6 +8,7 @@ use std::sync::mpsc::{Receiver, channel};
 
 use bytes::Bytes;
 use dctrl_consensus::certificate::signing_bytes;
+use dctrl_consensus::flow::Topic;
 use dctrl_consensus::{
     Certificate, Config, Core, Digest, Input, Limits, Message, Output, PublicKey, Recipient,
     RefusalReason, message,
@@ -256,10 +257,16 @@ impl World {
                     self.audit.finalized(&certificate.header);
                     self.write(node).certify(certificate);
                 }
-                Output::ServeBlocks { to, index, offset } => {
+                Output::ServeBlocks {
+                    to,
+                    index,
+                    offset,
+                    room,
+                } => {
                     let blocks = self.nodes[node].disk.final_blocks(index);
-                    let answer = message::blocks_answer(index, offset, blocks, &self.config.limits);
-                    self.send(node, Recipient::One(to), &answer);
+                    let answer = message::blocks_answer(index, offset, blocks, room);
+                    let (topic, message) = (Topic::Blocks, answer);
+                    self.step(node, Input::Answer { to, topic, message });
                 }
                 Output::Superseded(certificate) => {
                     self.audit_signatures(node);

@@ -1,18 +1,22 @@
 //! The readings in a side chain, and the way from one of them to its anchor.
 
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+};
+
 use dctrl_consensus::merkle;
 use dctrl_ledger::{StateRead, audience::Reader, query, side};
 use dctrl_proto::{
-    side::anchor_key,
+    side::{KEPT_MS, LIFE_MS, anchor_key, term_ms, term_name},
     v1::{
         GetReadingsRequest, KeptReading, MerkleProof, ReadingList, ReadingProof, Refusal,
         RefusalCode,
     },
 };
-use dctrl_store::Snapshot;
+use dctrl_store::{SideStores, Snapshot};
 use tonic::{Request, Status};
 
-use super::SideStores;
 use crate::{ReadError, Service, read::read};
 
 /// They fit into one message.
@@ -26,9 +30,10 @@ fn unavailable(message: &str) -> ReadError {
 fn prove(
     main: &dyn StateRead,
     chain: &Snapshot<'_>,
-    name: &str,
+    (name, term_ms): (&str, u64),
     kept: &KeptReading,
 ) -> Result<Option<ReadingProof>, ReadError> {
+    let name = &term_name(name, term_ms);
     let Some(anchor) = query::anchor_from(main, name, kept.height) else {
         return Ok(None);
     };
@@ -47,6 +52,7 @@ fn prove(
     Ok(Some(ReadingProof {
         output: outputs.get(index).ok_or_else(lacks)?.clone(),
         sub_index: kept.sub_index,
+        term_ms,
         path: Some(MerkleProof {
             leaf_count: outputs.len().try_into().unwrap_or(u32::MAX),
             path: merkle::proof(&outputs, index)
@@ -63,6 +69,61 @@ fn prove(
     }))
 }
 
+/// The readings of all terms that this node has, newest first.
+fn readings(
+    main: &dyn StateRead,
+    stores: &SideStores,
+    asked: &GetReadingsRequest,
+) -> Result<ReadingList, ReadError> {
+    let names = stores.names();
+    let terms = BTreeSet::from_iter(names.iter().filter_map(|it| term_ms(&asked.chain, it)));
+    let first_ms = *terms
+        .first()
+        .ok_or_else(|| unavailable("This node is not part of that chain; ask another one."))?;
+    let limit = match asked.limit {
+        0 => 100,
+        limit => limit.min(1_000) as usize,
+    };
+    let open = |term_ms| stores.get(&term_name(&asked.chain, term_ms));
+    // A machine sends a reading again if a term ends before it has heard that it is stored.
+    let mut found = BTreeMap::new();
+    for &term_ms in terms.iter().rev() {
+        let store = open(term_ms)?;
+        for kept in side::readings(&store.snapshot(), &asked.machine_id, asked.before_ms, limit) {
+            let reading = kept.reading.clone().unwrap_or_default();
+            found
+                .entry((Reverse(reading.time_ms), reading.sensor))
+                .or_insert((term_ms, kept));
+        }
+        if found
+            .keys()
+            .nth(limit - 1)
+            .is_some_and(|(oldest, _)| oldest.0 > term_ms + LIFE_MS)
+        {
+            break;
+        }
+    }
+    let found = Vec::from_iter(found.into_values().take(limit));
+    let prove = |(term_ms, kept): &(u64, KeptReading)| {
+        prove(
+            main,
+            &open(*term_ms)?.snapshot(),
+            (&asked.chain, *term_ms),
+            kept,
+        )
+    };
+    let proof = found
+        .iter()
+        .filter(|_| asked.prove)
+        .find_map(|it| prove(it).transpose());
+    let may_go_on = found.len() < limit && first_ms + KEPT_MS > query::meta(main).time_ms;
+    Ok(ReadingList {
+        proof: proof.transpose()?,
+        missing_before_ms: if may_go_on { first_ms } else { 0 },
+        readings: found.into_iter().map(|(_, kept)| kept).collect(),
+    })
+}
+
 pub(super) async fn list(
     service: &Service,
     chains: SideStores,
@@ -72,23 +133,7 @@ pub(super) async fn list(
     let asked = request.into_inner();
     let found = read(service.gateway(), move |main| {
         query::require_readings(main, &asker.reader(main)?, &asked.chain, &asked.machine_id)?;
-        let store = chains(&asked.chain)
-            .ok_or_else(|| unavailable("This node is not part of that chain; ask another one."))?;
-        let (chain, limit) = (
-            store.snapshot(),
-            if asked.limit == 0 {
-                100
-            } else {
-                asked.limit.min(1_000)
-            },
-        );
-        let readings = side::readings(&chain, &asked.machine_id, asked.before_ms, limit as usize);
-        let mut proofs = readings
-            .iter()
-            .filter(|_| asked.prove)
-            .filter_map(|one| prove(main, &chain, &asked.chain, one).transpose());
-        let proof = proofs.next().transpose()?;
-        Ok((ReadingList { readings, proof }, main.height()?))
+        Ok((readings(main, &chains, &asked)?, main.height()?))
     });
     let (mut list, height) = found.await?;
     if let Some(anchor) = list.proof.as_mut().and_then(|proof| proof.anchor.as_mut()) {

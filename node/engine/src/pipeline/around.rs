@@ -38,6 +38,8 @@ pub(crate) struct Around {
     batch_writer: BatchWriter,
     pub(super) states: States,
     pub(super) gossip: Gossip,
+    /// See [`crate::engine::Network::label`].
+    pub(crate) label: Vec<u8>,
     /// Where peers' messages are checked.
     checks: checker::Rules,
     pub(super) views: Views,
@@ -64,6 +66,7 @@ impl Around {
             batch_writer,
             states,
             gossip,
+            label: Vec::new(),
             checks,
             views,
             rests: true,
@@ -109,6 +112,10 @@ impl Network for Around {
         let to = match to {
             Recipient::All => To::All,
             Recipient::One(key) => To::One(key),
+        };
+        let frame = match &self.label[..] {
+            [] => frame,
+            label => [label, &frame].concat().into(),
         };
         self.gossip.send(to, &frame);
     }

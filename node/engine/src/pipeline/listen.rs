@@ -4,9 +4,7 @@
 
 use std::time::{Duration, Instant};
 
-use dctrl_consensus::{
-    Certificate, Input, Message, Output, PublicKey, Recipient, message::VerifiedMessage,
-};
+use dctrl_consensus::{Certificate, Input, Message, Output, PublicKey, message::VerifiedMessage};
 use dctrl_pipeline::Superseded;
 
 use super::{Driver, Ordered, PipelineError};
@@ -23,9 +21,14 @@ impl<A: Ordered> Driver<A> {
     pub(super) fn listen(&mut self) -> Result<(), PipelineError> {
         let timeout = self.timeout();
         let inbox = self.checker.inbox();
-        let mut deliver = |from, bytes: Vec<u8>| match Body::kind(&bytes) {
+        let label = &self.around.label;
+        let mut deliver = |from, mut bytes: Vec<u8>| match Body::kind(&bytes) {
             Some(_) => self.switch_server.put(from, bytes),
-            None => inbox.put(from, bytes),
+            None if bytes.starts_with(label) => {
+                bytes.drain(..label.len());
+                inbox.put(from, bytes);
+            }
+            None => {}
         };
         Ok(self.around.gossip.turn(timeout, &mut deliver)?)
     }
@@ -81,8 +84,8 @@ impl<A: Ordered> Driver<A> {
 
     /// Sends what was read for peers, and hands on how a take-over goes.
     pub(super) fn take_from_states(&mut self, outputs: &mut Vec<Output>) {
-        while let Some((to, answer)) = self.around.states.answer() {
-            self.pipeline.send(Recipient::One(to), answer);
+        while let Some(answer) = self.around.states.answer() {
+            outputs.extend(self.pipeline.step(&self.around, answer));
         }
         while let Some((manifest, progress)) = self.around.states.progress() {
             let input = Input::Install { manifest, progress };

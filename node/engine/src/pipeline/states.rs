@@ -16,10 +16,9 @@ use std::{
     thread::{self, JoinHandle},
 };
 
-use bytes::Bytes;
 use dctrl_consensus::{
-    BlockHeader, Certificate, Digest, Finish, Install, InstallProgress, Limits, Message, PublicKey,
-    RosterStep,
+    BlockHeader, Certificate, Digest, Finish, Input, Install, InstallProgress, Limits, Message,
+    PublicKey, RosterStep,
     snapshot::{
         SEALS_OFFERED_MAX, SealOffer, StateAnswer, StateQuestion, manifest_answer, steps_answer,
     },
@@ -69,7 +68,7 @@ pub(crate) struct States {
     /// `None` only while it is dropped.
     questions: Option<SyncSender<(PublicKey, Question)>>,
     work: Option<SyncSender<Work>>,
-    answers: Option<Receiver<(PublicKey, Bytes)>>,
+    answers: Option<Receiver<Input>>,
     reported: Option<Receiver<Progress>>,
     /// A state that was taken over and checked.
     checked: Option<CheckedState>,
@@ -124,7 +123,7 @@ impl States {
     }
 
     /// An answer that is ready to be sent.
-    pub(super) fn answer(&self) -> Option<(PublicKey, Bytes)> {
+    pub(super) fn answer(&self) -> Option<Input> {
         self.answers.as_ref()?.try_recv().ok()
     }
 
@@ -196,7 +195,7 @@ impl Drop for States {
 struct Server {
     store: Store,
     handle: PipelineHandle,
-    answer: SyncSender<(PublicKey, Bytes)>,
+    answer: SyncSender<Input>,
     offers: Offers,
 }
 
@@ -205,9 +204,13 @@ impl Server {
         let mut blocks = BlockServer::default();
         while let Ok((to, question)) = asked.recv() {
             let answer = match question {
-                Question::Blocks { index, offset } => {
+                Question::Blocks {
+                    index,
+                    offset,
+                    room,
+                } => {
                     let stored = StoredBlocks(self.store.snapshot());
-                    blocks.answer(&stored, index, offset, &Limits::default())
+                    blocks.answer(&stored, index, offset, room)
                 }
                 Question::State(question) => self
                     .answer(question)
@@ -216,7 +219,7 @@ impl Server {
             };
             match answer {
                 Ok(answer) => {
-                    if self.answer.send((to, answer)).is_err() {
+                    if self.answer.send(question.answered(to, answer)).is_err() {
                         return;
                     }
                     self.handle.wake();

@@ -1,6 +1,6 @@
 //! Starts the engine of one side chain.
 
-use std::{path::Path, sync::Arc};
+use std::sync::Arc;
 
 use anyhow::Context as _;
 use dctrl_auth::Identity;
@@ -15,10 +15,11 @@ use dctrl_net::{
 };
 use dctrl_pipeline::{Application, Execution};
 use dctrl_proto::v1::{NodeRoster, SideChain};
-use dctrl_store::{Options, Store};
+use dctrl_store::SideStores;
 
 use super::Entrance;
 use crate::{
+    disk::Disk,
     disk_space::Space,
     engine::{Engine, Idle, Keeping, Network},
     peers::PeerList,
@@ -39,6 +40,8 @@ pub struct Founder {
     pub core: CoreConfig,
     /// The node's key.
     pub identity: Arc<Identity>,
+    /// Identifies the node's disk, whose number may change while it runs.
+    pub disk: Disk,
     /// Whether the disk has space left.
     pub space: Space,
 }
@@ -114,23 +117,35 @@ impl Founder {
             }),
             encrypted: true,
             check_threads: 1,
+            // The nodes begin a term one after the other, and must not take the last one's messages for it.
+            label: Vec::from_iter(
+                chain
+                    .term_ms
+                    .to_be_bytes()
+                    .into_iter()
+                    .filter(|_| chain.term_ms > 0),
+            ),
         })
     }
 
     pub(super) fn start(
         &self,
-        folder: &Path,
+        stores: &SideStores,
         chain: &SideChain,
         present: &NodeRoster,
     ) -> anyhow::Result<(Engine, Entrance)> {
-        let store = Store::open(folder, &Options::default())?;
+        let store = stores.get(&chain.term())?;
         if store.snapshot().executed()?.is_none() {
             let mut batch = store.begin();
             batch.executed(0);
             store.commit(batch)?;
         }
         let core = CoreConfig {
-            cluster: replay::cluster(&chain.id),
+            cluster: replay::cluster(&dctrl_proto::side::id(
+                &self.core.cluster.0.0,
+                &chain.term(),
+            )),
+            instance: self.disk.instance().unwrap_or(self.core.instance),
             roster: replay::roster(0, &chain.nodes).context("its nodes are no roster")?,
             ..self.core.clone()
         };
@@ -139,7 +154,7 @@ impl Founder {
             core,
             Box::new(Ed25519Signer::from_seed(&self.identity.seed())),
         )?;
-        let pipeline = idle.handle();
+        let (pipeline, summary) = (idle.handle(), idle.summary());
         pipeline.refuse_where_full(self.space.clone());
         let keeping = Keeping {
             blocks: self.keep_blocks,
@@ -161,6 +176,8 @@ impl Founder {
                 chain,
                 store,
                 pipeline,
+                summary,
+                me: PublicKey(self.identity.public_key()),
             },
         ))
     }

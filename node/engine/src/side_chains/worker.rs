@@ -12,9 +12,11 @@ use dctrl_ledger::{
 };
 use dctrl_proto::{
     action::signing_bytes,
-    side::{MACHINE, body},
-    v1::{ChainsAnchor, NodeRoster, SignedAction},
+    protocol_version::Change,
+    side::{KEPT_MS, MACHINE, body, term_ms, term_name},
+    v1::{ChainsAnchor, NodeRoster, RosterNode, SignedAction},
 };
+use dctrl_store::SideStores;
 use prost::Message;
 use tokio::task::spawn_blocking;
 
@@ -32,8 +34,9 @@ const AGAIN_MS: u64 = 10_000;
 #[derive(Default)]
 struct Supervised {
     engine: Option<Engine>,
-    /// Where its nodes were reached when it started.
-    endpoints: Vec<String>,
+    /// The term that it was started for, and how its nodes were reached then.
+    term: String,
+    endpoints: Vec<(String, Vec<u8>)>,
     started_ms: u64,
     said_ms: u64,
     /// Since when a block has waited for its anchor.
@@ -41,17 +44,31 @@ struct Supervised {
 }
 
 impl Supervised {
-    /// Notes where the nodes with these names are now. Returns true if one has moved: the chain must
-    /// then be stopped, and may start again at once.
-    fn note_endpoints(&mut self, names: &[&str], present: &NodeRoster) -> bool {
+    /// Notes the term, and where the nodes with these names are now. Returns true if that has changed:
+    /// the chain must then be stopped, and may start again at once.
+    fn note(&mut self, term: String, names: &[&str], present: &NodeRoster) -> bool {
         let nodes = present.nodes.iter().filter_map(|it| it.node.as_ref());
         let own = nodes.filter(|node| names.contains(&node.name.as_str()));
-        let endpoints: Vec<_> = own.map(|node| node.gossip_endpoint.clone()).collect();
-        let has_moved = endpoints != self.endpoints;
+        let endpoints: Vec<_> = own
+            .map(|node| (node.gossip_endpoint.clone(), node.curve_key.clone()))
+            .collect();
+        let has_moved = endpoints != self.endpoints || term != self.term;
         if has_moved {
-            (self.endpoints, self.started_ms) = (endpoints, 0);
+            (self.term, self.endpoints) = (term, endpoints);
+            (self.started_ms, self.said_ms) = (0, 0);
         }
         has_moved
+    }
+}
+
+/// Deletes the terms that had ended so long before `now_ms` that none of their readings is kept.
+fn forget_old_terms(stores: &SideStores, name: &str, now_ms: u64) {
+    let mut terms = Vec::from_iter(stores.names().iter().filter_map(|it| term_ms(name, it)));
+    terms.sort_unstable();
+    for pair in terms.windows(2).filter(|pair| pair[1] + KEPT_MS < now_ms) {
+        if let Err(error) = stores.remove(&term_name(name, pair[0])) {
+            tracing::warn!(%error, name, "an old term of a side chain cannot be deleted");
+        }
     }
 }
 
@@ -100,11 +117,21 @@ impl Worker for SideChainWorker {
 impl Supervisor {
     async fn reconcile(&self, all: &mut BTreeMap<String, Supervised>) -> Next {
         let key = self.client.identity.public_key();
-        let read = self
-            .client
-            .read(move |state, _| (query::chains_of(state, &key), query::roster(state)));
-        let (mut duties, present) = read.await;
-        duties.retain(|duty| !duty.chain.closed);
+        let read = self.client.read(move |state, _| {
+            (
+                query::chains_of(state, &key),
+                query::roster(state),
+                query::meta(state).rules,
+            )
+        });
+        let (mut duties, present, rules) = read.await;
+        let follows_nodes = Change::SideChainsFollowNodes.is_in(rules);
+        // A node on a new disk waits for the term that names this one.
+        let instance = self.founder.disk.instance();
+        let is_here = |one: &RosterNode| one.key() == key && Some(one.instance) == instance;
+        duties.retain(|duty| {
+            !duty.chain.closed && (!follows_nodes || duty.chain.nodes.iter().any(is_here))
+        });
         for (name, mut one) in Vec::from_iter(all.extract_if(.., |name, _| {
             duties.iter().all(|duty| duty.chain.name != *name)
         })) {
@@ -137,16 +164,24 @@ impl Supervisor {
         if one.engine.as_ref().is_some_and(Engine::has_ended) {
             let why = self.stop(name, one).await.unwrap_or_default();
             tracing::error!(chain = name, why, "a side chain has ended");
+            self.chains.stores.close(&one.term);
             self.chains.all().insert(name.clone(), Err(why));
         }
-        if one.note_endpoints(&duty.chain.names(), present) {
+        if one.note(duty.chain.term(), &duty.chain.names(), present) {
             self.stop(name, one).await;
         }
         if one.engine.is_none() && one.started_ms + AGAIN_MS <= now_ms {
             one.started_ms = now_ms;
-            let (founder, folder) = (Arc::clone(&self.founder), self.chains.folder.join(name));
+            let (founder, stores) = (Arc::clone(&self.founder), self.chains.stores());
+            let main_ms = present
+                .since_ms
+                .max(duty.chain.anchor.as_ref().map_or(0, |it| it.time_ms));
             let (chain, present) = (duty.chain.clone(), present.clone());
-            let started = spawn_blocking(move || founder.start(&folder, &chain, &present)).await;
+            let started = spawn_blocking(move || {
+                forget_old_terms(&stores, &chain.name, main_ms);
+                founder.start(&stores, &chain, &present)
+            })
+            .await;
             let started =
                 started
                     .unwrap_or_else(|error| Err(error.into()))
@@ -244,14 +279,29 @@ mod tests {
     }
 
     #[test]
-    fn a_side_chain_restarts_at_once_when_one_of_its_own_nodes_has_a_new_address() {
+    fn a_side_chain_restarts_at_once_when_one_of_its_own_nodes_has_a_new_address_or_a_term_begins()
+    {
         let mut chain = Supervised::default();
-        chain.note_endpoints(&["alpha"], &roster([7000, 7010]));
+        chain.note("hall".into(), &["alpha"], &roster([7000, 7010]));
         chain.started_ms = 5_000;
-        assert!(!chain.note_endpoints(&["alpha"], &roster([7000, 8010])));
+        assert!(!chain.note("hall".into(), &["alpha"], &roster([7000, 8010])));
         assert_eq!(chain.started_ms, 5_000);
-        assert!(chain.note_endpoints(&["alpha"], &roster([8000, 8010])));
+        assert!(chain.note("hall".into(), &["alpha"], &roster([8000, 8010])));
         assert_eq!(chain.started_ms, 0);
-        assert!(!chain.note_endpoints(&["alpha"], &roster([8000, 8010])));
+        assert!(!chain.note("hall".into(), &["alpha"], &roster([8000, 8010])));
+        assert!(chain.note("hall.7".into(), &["alpha"], &roster([8000, 8010])));
+    }
+
+    #[test]
+    fn a_term_is_deleted_once_all_its_readings_have_expired() {
+        let data = tempfile::tempdir().unwrap();
+        let stores = SideStores::new(data.path());
+        for name in ["hall", "hall.5", "hall.9", "hall-2"] {
+            std::fs::create_dir_all(data.path().join("chains").join(name)).unwrap();
+        }
+        forget_old_terms(&stores, "hall", KEPT_MS + 7);
+        let mut left = stores.names();
+        left.sort();
+        assert_eq!(left, ["hall-2", "hall.5", "hall.9"]);
     }
 }

@@ -12,10 +12,10 @@ use super::{
     wire::{PART_BYTES, Part, Request},
 };
 
-/// A request is repeated after this time.
-const REPEAT: Duration = Duration::from_secs(3);
+/// A request is repeated after this time. A part needs eight seconds at 256 kbit/s.
+const REPEAT: Duration = Duration::from_secs(12);
 /// A peer that sends nothing for this long has failed.
-const SILENCE_MAX: Duration = Duration::from_secs(20);
+const SILENCE_MAX: Duration = Duration::from_secs(40);
 /// How long the first copy from a peer may take. Each failure doubles it, so a slow line gets enough
 /// time in the end, but a peer that only trickles has to let the others have their turn.
 const FIRST_ATTEMPT: Duration = Duration::from_secs(300);

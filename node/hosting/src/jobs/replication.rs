@@ -14,20 +14,20 @@ use dctrl_host::{clock::now_ms, settings::Detours};
 use dctrl_ledger::{StateRead, query};
 use dctrl_proto::{
     program::digest as sha256,
-    v1::{GetPiece, SiteFile, TopicCursor},
+    v1::{SiteFile, TopicCursor},
 };
 use tokio::task::{JoinHandle, spawn_blocking};
 
-use crate::{
-    Fetch, Hosting, PIECE_BYTES,
-    blobs::{Digest, Shelf},
-};
+use crate::{Fetch, Hosting, blobs::Shelf};
 
 /// In addition to the node that has taken a file.
 const COPIES: usize = 2;
-const PIECE_TIMEOUT: Duration = Duration::from_secs(10);
-/// For all pieces from one node.
-const FILE_TIMEOUT: Duration = Duration::from_secs(600);
+/// For how long a node sends a file before its speed is judged.
+const TRIAL: Duration = Duration::from_secs(10);
+/// A node that would need longer is set aside until the others have been tried.
+const FILE_TIME_GOOD: Duration = Duration::from_secs(600);
+/// The slowest line that brings a file, in bytes a second.
+const RATE_MIN: f64 = 2_000.0;
 /// The shortest time between two rounds.
 const PAUSE: Duration = Duration::from_secs(1);
 /// Between two rounds, where no file changes.
@@ -61,35 +61,43 @@ pub fn fetcher(gateway: &Gateway, identity: Arc<Identity>, detours: Detours) -> 
             .filter(|(_, node)| node.curve_public != identity.curve_public())
             .collect();
         others.sort_by_cached_key(|(_, node)| rank(digest, first, &node.name));
-        others.into_iter().find_map(|(at, _)| {
+        let length = usize::try_from(bytes).ok()?;
+        let nodes = others.into_iter().map(|(at, _)| at);
+        from_the_best(nodes, length, |at, rate_min| {
             let rpc =
                 RpcClient::connect(context.clone(), &federation, &[at], identity.curve_secret());
-            download(digest, bytes, |offset| {
-                let digest = digest.to_vec();
-                rpc.piece(GetPiece { digest, offset }, PIECE_TIMEOUT).ok()
-            })
+            let (began, mut too_slow) = (Instant::now(), None);
+            let file = rpc.file(digest, length, |left| {
+                let rate = (length - left) as f64 / began.elapsed().as_secs_f64();
+                too_slow = (began.elapsed() > TRIAL && rate < rate_min).then_some(rate);
+                too_slow.is_none()
+            });
+            file.filter(|all| sha256(all) == digest).ok_or(too_slow)
         })
     })
 }
 
-/// The file, if its pieces have the size and the digest that its record states.
-fn download(
-    digest: &Digest,
-    bytes: u64,
-    mut piece_at: impl FnMut(u64) -> Option<Vec<u8>>,
+/// Tries each node, and then the slow ones again, the fastest first. So no slow node keeps a file from
+/// coming, and neither does a slow line. `fetch` takes the lowest rate to put up with, and fails with the
+/// node's rate if that was the reason.
+fn from_the_best(
+    nodes: impl Iterator<Item = usize>,
+    length: usize,
+    mut fetch: impl FnMut(usize, f64) -> Result<Vec<u8>, Option<f64>>,
 ) -> Option<Vec<u8>> {
-    // One byte shows whether the record has the right size.
-    piece_at(bytes.checked_sub(1)?).filter(|end| end.len() == 1)?;
-    let (mut all, begun) = (Vec::new(), Instant::now());
-    for offset in (0..bytes).step_by(PIECE_BYTES) {
-        all.extend(piece_at(offset)?);
-        if all.len() as u64 != bytes.min(offset + PIECE_BYTES as u64)
-            || begun.elapsed() > FILE_TIMEOUT
-        {
-            return None;
+    let mut slow = Vec::new();
+    for node in nodes {
+        match fetch(
+            node,
+            RATE_MIN.max(length as f64 / FILE_TIME_GOOD.as_secs_f64()),
+        ) {
+            Ok(file) => return Some(file),
+            Err(rate) => slow.extend(rate.map(|rate| (rate, node))),
         }
     }
-    (sha256(&all) == digest).then_some(all)
+    slow.sort_by(|one, other| other.0.total_cmp(&one.0));
+    slow.into_iter()
+        .find_map(|(rate, node)| fetch(node, RATE_MIN.max(rate / 4.0)).ok())
 }
 
 /// The worker that fetches and deletes files. New blocks wake it.

@@ -9,6 +9,7 @@ pub(super) mod anchors;
 pub(crate) mod query;
 mod quota;
 pub mod side;
+mod terms;
 
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Refusal, SideChain};
@@ -60,6 +61,8 @@ pub(crate) static FEATURE: Feature = Feature {
         record: |_, key, value| Some(record(tables::decode(key, value))),
         ..Source::DEFAULT
     }],
+    realign: terms::realign,
+    conclude: terms::conclude,
     provable: &[Provable::for_officers(ANCHORS)],
     blocks_site_removal: &[SiteBlocker::any(
         13,

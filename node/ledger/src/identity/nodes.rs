@@ -46,7 +46,7 @@ mod settle;
 mod standbys;
 mod upgrade;
 
-pub(crate) use change::{applied_to, require_enough};
+pub(crate) use change::{applied_to, require_enough, succession};
 pub(crate) use check::{check_change, require_free};
 pub(crate) use heard::require_heard;
 pub(crate) use proposals::{

@@ -387,6 +387,7 @@ fn of_two_that_ask_to_be_the_same_node_anew_one_wins() {
             new_key: Key::new(seed).public(),
             new_curve_key: vec![seed + 100; 32],
             instance: 0,
+            proof: Vec::new(),
         })
     };
     let first = federation.decide(anew(ECHO), &[ALPHA, BRAVO]);

@@ -4,9 +4,13 @@ mod bounds;
 
 use dctrl_ledger::{BlockInput, MemoryState, query, replay, side};
 use dctrl_proto::action::signing_bytes;
+use dctrl_proto::proposal::proposal_digest;
+use dctrl_proto::server::succession_bytes;
 use dctrl_proto::side::{MACHINE as VOTE, READINGS, body};
+use dctrl_proto::v1::node_change::Kind;
 use dctrl_proto::v1::{
-    ChainsAnchor, Readings, RefusalCode, SideChain, SideMachine, SideReading, SignedAction,
+    ChainsAnchor, NodeApprove, NodeChange, NodePropose, NodeReincarnate, NodeRenew, Readings,
+    RefusalCode, SideChain, SideMachine, SideReading, SignedAction,
 };
 use prost::Message;
 use serde_json::json;
@@ -184,4 +188,84 @@ fn readings_count_once_and_only_from_the_key_that_two_nodes_name() {
         order(MACHINE, READINGS, read(7, later_ms + 1), 1),
         (0, vec![6])
     );
+}
+
+/// The side chain `hall`, as the node with this seed knows it.
+fn hall_of(all: &Federation, seed: u8) -> Option<SideChain> {
+    let duties = query::chains_of(&all.state, &Key::new(seed).public());
+    duties
+        .into_iter()
+        .map(|it| it.chain)
+        .find(|it| it.name == "hall")
+}
+
+#[test]
+fn a_chain_begins_a_new_term_with_a_nodes_new_disk_and_anchors_only_that_one() {
+    let (mut all, first) = founded();
+    let renew = NodeRenew {
+        incarnation: 2,
+        instance: 77,
+    };
+    all.submit(NODES[3], &renew).unwrap();
+    let next = hall_of(&all, NODES[0]).unwrap();
+    assert!(next.term_ms > 0 && next.nodes[3].instance == 77 && next.id == first.id);
+    let main = all.header(&all.signers());
+    for (chain, rule) in [(&first, "chain.certificate"), (&next, "")] {
+        let header = dctrl_consensus::BlockHeader {
+            cluster: replay::cluster(&dctrl_proto::side::id(&all.cluster, &chain.term())),
+            index: 1,
+            roster: replay::roster(0, &chain.nodes).unwrap().hash(),
+            ..main.clone()
+        };
+        let anchor = ChainsAnchor {
+            name: "hall".into(),
+            certificate: signed(header, &replay::roster(0, &chain.nodes).unwrap(), &NODES).encode(),
+        };
+        assert_eq!(
+            all.submit(NODES[0], &anchor).err().unwrap_or_default().rule,
+            rule
+        );
+    }
+    assert!(query::anchor_from(&all.state, &next.term(), 1).is_some());
+    assert!(query::anchor_from(&all.state, "hall", 1).is_none());
+}
+
+#[test]
+fn a_chain_follows_a_new_key_that_has_signed_for_itself() {
+    const NEW: u8 = 99;
+    let (mut all, _) = founded();
+    let (old, cluster) = (Key::new(NODES[0]).public(), all.cluster);
+    let change = |signer| NodeChange {
+        kind: Some(Kind::Reincarnate(NodeReincarnate {
+            key: old.clone(),
+            incarnation: 2,
+            new_key: Key::new(NEW).public(),
+            proof: Key::new(signer).sign(&succession_bytes(&cluster, &old)),
+            ..NodeReincarnate::default()
+        })),
+        expires_at_ms: START_MS + 86_400_000,
+        ..NodeChange::default()
+    };
+    let mut propose = |signer| {
+        all.submit(
+            NODES[0],
+            &NodePropose {
+                change: Some(change(signer)),
+            },
+        )
+    };
+    assert_eq!(propose(NODES[0]).unwrap_err().rule, "node.proof");
+    propose(NEW).unwrap();
+    let proposal = proposal_digest(&cluster, &change(NEW)).to_vec();
+    for by in [NODES[1], NODES[2]] {
+        all.submit(
+            by,
+            &NodeApprove {
+                proposal: proposal.clone(),
+            },
+        )
+        .unwrap();
+    }
+    assert_eq!(hall_of(&all, NODES[0]), None);
+    assert_eq!(hall_of(&all, NEW).unwrap().nodes.len(), 4);
 }

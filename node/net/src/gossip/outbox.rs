@@ -2,11 +2,12 @@
 
 use std::collections::VecDeque;
 use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Instant;
 
 use bytes::Bytes;
 
 use super::stats::{PeerCounters, count};
-use crate::limits::{PEER_QUEUE_BYTES_MAX, PEER_QUEUE_FRAMES_MAX};
+use crate::limits::{PEER_QUEUE_AGE_MAX, PEER_QUEUE_BYTES_MAX, PEER_QUEUE_FRAMES_MAX};
 
 /// One peer's queue and counters.
 #[derive(Default)]
@@ -17,8 +18,10 @@ pub(super) struct Outbox {
 
 #[derive(Default)]
 struct Queue {
-    frames: VecDeque<Bytes>,
+    frames: VecDeque<(Bytes, Instant)>,
     bytes: usize,
+    /// When the message that was taken last had been queued.
+    taken_since: Option<Instant>,
 }
 
 impl Outbox {
@@ -33,8 +36,10 @@ impl Outbox {
     /// The oldest message, which is then no longer in the queue.
     pub(super) fn pop(&self) -> Option<Bytes> {
         let mut queue = self.lock();
-        let frame = queue.frames.pop_front()?;
+        self.trim(&mut queue, Instant::now());
+        let (frame, since) = queue.frames.pop_front()?;
         queue.bytes -= frame.len();
+        queue.taken_since = Some(since);
         Some(frame)
     }
 
@@ -42,21 +47,26 @@ impl Outbox {
     pub(super) fn put_back(&self, frame: Bytes) {
         let mut queue = self.lock();
         queue.bytes += frame.len();
-        queue.frames.push_front(frame);
-        self.trim(&mut queue);
+        let since = queue.taken_since.unwrap_or_else(Instant::now);
+        queue.frames.push_front((frame, since));
     }
 
     /// Queues a message; if the queue is full the oldest is dropped.
     pub(super) fn push(&self, frame: Bytes) {
         let mut queue = self.lock();
         queue.bytes += frame.len();
-        queue.frames.push_back(frame);
-        self.trim(&mut queue);
+        let now = Instant::now();
+        queue.frames.push_back((frame, now));
+        self.trim(&mut queue, now);
     }
 
-    fn trim(&self, queue: &mut Queue) {
-        while queue.frames.len() > PEER_QUEUE_FRAMES_MAX || queue.bytes > PEER_QUEUE_BYTES_MAX {
-            let Some(oldest) = queue.frames.pop_front() else {
+    fn trim(&self, queue: &mut Queue, now: Instant) {
+        loop {
+            let is_full =
+                queue.frames.len() > PEER_QUEUE_FRAMES_MAX || queue.bytes > PEER_QUEUE_BYTES_MAX;
+            let goes =
+                |(_, since): &mut (Bytes, Instant)| is_full || now > *since + PEER_QUEUE_AGE_MAX;
+            let Some((oldest, _)) = queue.frames.pop_front_if(goes) else {
                 return;
             };
             queue.bytes -= oldest.len();
@@ -99,6 +109,17 @@ mod tests {
         peer.push(half);
         assert_eq!(peer.counters.dropped.load(Ordering::Relaxed), 1);
         assert_eq!(peer.lock().bytes, PEER_QUEUE_BYTES_MAX);
+    }
+
+    #[test]
+    fn what_has_waited_for_an_absent_peer_is_dropped_even_if_it_was_tried_meanwhile() {
+        let peer = peer();
+        peer.push(Bytes::from_static(b"stale"));
+        let between = Instant::now();
+        peer.put_back(peer.pop().unwrap());
+        peer.push(Bytes::from_static(b"fresh"));
+        peer.trim(&mut peer.lock(), between + PEER_QUEUE_AGE_MAX);
+        assert_eq!(peer.pop().unwrap(), "fresh");
     }
 
     #[test]

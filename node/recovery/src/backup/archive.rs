@@ -87,7 +87,7 @@ pub(super) fn read(
 /// If a file cannot be read or written, or there is no room.
 pub fn archive(config: &Config, keep_going: &dyn Fn() -> bool) -> Result<PathBuf, BackupError> {
     let folder = config.backup_folder();
-    let path = write(config, folder.clone(), keep_going)?;
+    let path = write_into(config, folder.clone(), keep_going)?;
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     for old in rotation::obsolete(config, &files_in(&folder).map_err(at(&folder))?, &name) {
         fs::remove_file(folder.join(old.text)).map_err(at(&folder))?;
@@ -100,7 +100,7 @@ pub fn archive(config: &Config, keep_going: &dyn Fn() -> bool) -> Result<PathBuf
 /// # Errors
 /// As [`archive`].
 pub fn for_undoing(config: &Config) -> Result<PathBuf, BackupError> {
-    write(config, crate::undo_folder(config), &|| true)
+    write_into(config, crate::undo_folder(config), &|| true)
 }
 
 /// Gives up the oldest daily, weekly and monthly backups before it lets the data's disk fill up.
@@ -125,7 +125,8 @@ fn make_room(config: &Config, folder: &Path, bytes: u64) -> io::Result<()> {
     Ok(())
 }
 
-fn write(
+/// Writes a backup into any folder, and verifies it.
+pub(crate) fn write_into(
     config: &Config,
     folder: PathBuf,
     keep_going: &dyn Fn() -> bool,

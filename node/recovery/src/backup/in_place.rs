@@ -13,7 +13,7 @@ use dctrl_auth::Identity;
 use dctrl_control::Operation;
 use dctrl_host::clock;
 use dctrl_settings::{Config, home};
-use dctrl_store::Blame;
+use dctrl_store::{Blame, SideStores};
 use dctrl_ui::t;
 use dctrl_workers::incidents::utc;
 
@@ -124,6 +124,11 @@ pub(crate) fn finish(config: &Config) -> anyhow::Result<()> {
     );
     home::make_folder(&config.data)?;
     let aside = crate::set_data_aside(config)?;
+    // The files of two stores must not be mixed.
+    let side_chains = config.data.join(SideStores::FOLDER);
+    if side_chains.exists() {
+        fs::rename(side_chains, aside.join(SideStores::FOLDER))?;
+    }
     for (name, place) in locations(config, Extent::Complete) {
         if REPLACED.contains(&name)
             && let (Ok(old), Ok(new)) = (fs::read(&place), fs::read(staged.join(name)))

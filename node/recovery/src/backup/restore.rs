@@ -15,7 +15,8 @@ use dctrl_workers::incidents::utc;
 use ring::digest::{Context, SHA256};
 
 use super::{
-    BackupError, DATA, Extent, SETTINGS, SUMS, archive, at, locations, read_chunks, write_new,
+    BackupError, DATA, Extent, MOVED, SETTINGS, SUMS, archive, at, locations, read_chunks,
+    write_new,
 };
 use crate::Step;
 
@@ -108,7 +109,10 @@ pub(super) fn put_in_place(
             put(&from, &to, &mut written)?;
         }
         let has_data = names.iter().any(|name| name.starts_with(DATA));
-        if has_data {
+        let has_moved =
+            !keep_existing && crate::moving::arrive(&config, &folder.join(MOVED)).is_some();
+        let is_older = has_data && !has_moved;
+        if is_older {
             Step::Restored.write(&config).map_err(at(&config.log.dir))?;
         }
         if let Some(mark) = config.vault_restored_marker() {
@@ -120,7 +124,7 @@ pub(super) fn put_in_place(
             .map_err(at(settings))?;
         Ok(left_to_do(
             &config,
-            has_data.then(|| time_ms(folder, names)),
+            is_older.then(|| time_ms(folder, names)),
         ))
     };
     work().inspect_err(|_| written.iter().for_each(|path| drop(fs::remove_file(path))))

@@ -248,10 +248,11 @@ async fn services(admin: &Admin, status: &Status) -> Result<Markup, Refusal> {
             .count(),
         1 + status.peers.len() + status.standbys.len(),
     );
-    let nodes = parts::tag(
-        if up == all { Tone::Good } else { Tone::Warning },
-        &t!("common-up-of-all", up = up, all = all),
-    );
+    let (tone, word) = crate::federation::servers::own_trouble(status).unwrap_or_else(|| {
+        let tone = if up == all { Tone::Good } else { Tone::Warning };
+        (tone, t!("common-up-of-all", up = up, all = all))
+    });
+    let nodes = parts::tag(tone, &word);
     let machines = admin.site_machines().await?;
     let rows = html! {
         div class="list" {

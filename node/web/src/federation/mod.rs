@@ -4,5 +4,5 @@ pub(crate) mod decisions;
 pub(crate) mod explorer;
 mod overview;
 mod partners;
-mod servers;
+pub(crate) mod servers;
 pub(crate) mod visits;

@@ -112,6 +112,15 @@ fn has_caught_up(list: &NodeList, node: &RosterNode) -> bool {
     !node.is_standby || list.reports.iter().any(|report| report.seat == node.seat)
 }
 
+/// Why the server that shows the page does not take part, if it does not.
+pub(crate) fn own_trouble(status: &Status) -> Option<(Tone, String)> {
+    status.incidents.iter().find_map(|it| match it.id.as_str() {
+        "behind" => Some((Tone::Warning, t!("servers-catching-up"))),
+        "copy" | "retired" | "shut-out" => Some((Tone::Bad, t!("servers-shut-out"))),
+        _ => None,
+    })
+}
+
 fn row(status: &Status, list: &NodeList, node: &RosterNode) -> Markup {
     let is_own = node.name() == status.node;
     let peer = status
@@ -125,7 +134,9 @@ fn row(status: &Status, list: &NodeList, node: &RosterNode) -> Markup {
             (Tone::Bad, t!("common-offline"))
         }
         _ if !has_caught_up(list, node) => (Tone::Warning, t!("servers-catching-up")),
-        _ => (Tone::Good, t!("common-online")),
+        _ => own_trouble(status)
+            .filter(|_| is_own)
+            .unwrap_or_else(|| (Tone::Good, t!("common-online"))),
     };
     let is_blind = !status.network.is_empty()
         && list

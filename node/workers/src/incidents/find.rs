@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_api::LiveStatus;
+use dctrl_api::{LiveStatus, Ousted, SideTrouble};
+use dctrl_consensus::{Behind, Standing};
 use dctrl_proto::{
     roster::VOTERS_MIN,
     v1::{Incident, MemberId, NodeRoster, RecoveryCause, RosterNode, Sats, Status},
@@ -13,6 +14,7 @@ use dctrl_ui::t;
 const CLOCK_MS_MAX: u64 = 60_000;
 
 const TAKE_OVER: &str = "dctrl-node take-over";
+const JOIN: &str = "dctrl-node setup --join LINK";
 const REWIND: &str = "dctrl-node rewind";
 
 /// The alerts that are incidents, by a part of their text.
@@ -31,8 +33,6 @@ pub(super) struct Facts<'a> {
     pub(super) roster: NodeRoster,
     /// The node has run for long enough to have heard the others.
     pub(super) has_waited: bool,
-    /// A block has become final lately.
-    pub(super) is_moving: bool,
     /// By how much this clock is ahead of the others'.
     pub(super) skew_ms: i64,
     /// The roster that a recent recovery has made.
@@ -89,8 +89,7 @@ impl Facts<'_> {
     fn is_down(&self, node: &RosterNode) -> bool {
         let is_heard = self
             .live
-            .contacts
-            .get(node.key())
+            .peer(node.key())
             .is_some_and(|peer| peer.reachable)
             || self
                 .status
@@ -150,6 +149,46 @@ impl Facts<'_> {
         })
     }
 
+    fn no_quorum(&self, down: &[&str]) -> Incident {
+        let (all, nodes) = (self.roster.nodes.len(), down.join(", "));
+        let hears_nobody = self
+            .roster
+            .all()
+            .all(|one| one.key() == self.key || self.is_down(one));
+        let cause = match all {
+            1 => t!("recorded-incident-only-voter-down", node = nodes),
+            // The others may well be making blocks without this one.
+            VOTERS_MIN.. if hears_nobody => {
+                let text = t!("recorded-incident-cut-off", nodes = nodes);
+                return halt("quorum", &[text], "dctrl federation check");
+            }
+            _ => t!(
+                "recorded-incident-no-quorum",
+                down = down.len(),
+                all = all,
+                nodes = nodes
+            ),
+        };
+        halt(
+            "quorum",
+            &[cause, t!("recorded-incident-start-or-take-over")],
+            TAKE_OVER,
+        )
+    }
+
+    fn ousted(&self) -> Option<Incident> {
+        match self.live.ousted? {
+            Ousted::Retired => Some(halt("retired", &[t!("recorded-incident-retired")], JOIN)),
+            // Nobody is left who could give a sole voter its seat back.
+            Ousted::ByCopy if self.is_sole_voter() => None,
+            Ousted::ByCopy => Some(halt(
+                "copy",
+                &[t!("recorded-incident-copy")],
+                "dctrl-node reclaim",
+            )),
+        }
+    }
+
     fn nodes(&self) -> Vec<Incident> {
         let (voters, standbys) = (&self.roster.nodes, &self.roster.standbys);
         let down: Vec<&str> = voters
@@ -157,22 +196,18 @@ impl Facts<'_> {
             .filter(|one| self.is_down(one))
             .map(RosterNode::name)
             .collect();
-        let may_fail = (voters.len() - 1) / 3;
-        if down.len() > may_fail && !self.is_moving {
-            let cause = match voters.len() {
-                1 => t!("recorded-incident-only-voter-down", node = down.join(", ")),
-                all => t!(
-                    "recorded-incident-no-quorum",
-                    down = down.len(),
-                    all = all,
-                    nodes = down.join(", ")
-                ),
-            };
-            return vec![halt(
-                "quorum",
-                &[cause, t!("recorded-incident-start-or-take-over")],
-                TAKE_OVER,
-            )];
+        let (may_fail, mut all) = ((voters.len() - 1) / 3, Vec::new());
+        match self.live.standing {
+            Standing::NoQuorum if down.len() > may_fail => return vec![self.no_quorum(&down)],
+            Standing::Behind(behind) => all.push(catching_up(behind)),
+            Standing::Stalled => {
+                all.push(incident(
+                    "stalled",
+                    &[t!("recorded-incident-stalled")],
+                    "dctrl federation check",
+                ));
+            }
+            Standing::NoQuorum | Standing::Working => {}
         }
         let is_last_straw = down.len() >= may_fail;
         let of_voter = |node: &&str| {
@@ -193,7 +228,7 @@ impl Facts<'_> {
                 "",
             )
         };
-        let mut all: Vec<Incident> = down.iter().map(of_voter).collect();
+        all.extend(down.iter().map(of_voter));
         all.extend(
             standbys
                 .iter()
@@ -262,6 +297,42 @@ impl Facts<'_> {
     }
 }
 
+fn catching_up(Behind { blocks, seconds }: Behind) -> Incident {
+    let left = match seconds {
+        None => None,
+        Some(..60) => Some(t!("recorded-incident-behind-a-minute")),
+        Some(seconds) => Some(t!(
+            "recorded-incident-behind-minutes",
+            minutes = seconds.div_ceil(60).max(2)
+        )),
+    };
+    let sentences = [t!("recorded-incident-behind", blocks = blocks)]
+        .into_iter()
+        .chain(left);
+    incident("behind", &Vec::from_iter(sentences), "")
+}
+
+fn side_chain((name, trouble): &(String, SideTrouble)) -> Incident {
+    let text = match trouble {
+        SideTrouble::Failed(why) => t!(
+            "recorded-incident-side-chain-failed",
+            name = name,
+            why = why
+        ),
+        SideTrouble::Stalled(silent) if silent.is_empty() => {
+            t!("recorded-incident-side-chain-stalled", name = name)
+        }
+        SideTrouble::Stalled(silent) => {
+            t!(
+                "recorded-incident-side-chain-silent",
+                name = name,
+                nodes = silent.join(", ")
+            )
+        }
+    };
+    incident(&format!("side-chain/{name}"), &[text], "")
+}
+
 fn command_for(id: &str) -> &'static str {
     match id {
         "clock-leap" => "dctrl-node confirm-time",
@@ -273,15 +344,18 @@ fn command_for(id: &str) -> &'static str {
 /// All incidents, the gravest first.
 pub(super) fn all(facts: &Facts<'_>) -> Vec<Incident> {
     if let Some(text) = facts.raised.get("shut-out") {
-        return vec![halt(
-            "shut-out",
-            std::slice::from_ref(text),
-            "dctrl-node setup --join LINK",
-        )];
+        return vec![halt("shut-out", std::slice::from_ref(text), JOIN)];
+    }
+    if let Some(ousted) = facts.ousted() {
+        return vec![ousted];
     }
     let mut all = Vec::from_iter(facts.clock().into_iter().chain(facts.seat()));
     if facts.roster.with_key(facts.key).is_some() {
         all.extend(facts.nodes());
+    }
+    // Without a quorum, side chains lack the same nodes.
+    if facts.live.standing != Standing::NoQuorum {
+        all.extend(facts.live.side_chains.iter().map(side_chain));
     }
     for (id, part) in ALERTS {
         let alert = facts
@@ -354,6 +428,13 @@ mod tests {
             },
             live: LiveStatus {
                 has_seat: voters.contains('a'),
+                standing: match voters
+                    .matches(|it| it != 'a' && !heard.contains(it))
+                    .count()
+                {
+                    down if down > (voters.len() - 1) / 3 => Standing::NoQuorum,
+                    _ => Standing::Working,
+                },
                 contacts: heard
                     .bytes()
                     .map(|key| (vec![key], reachable.clone()))
@@ -420,13 +501,48 @@ mod tests {
             })
             .is_empty()
         );
-        assert_eq!(
-            ids(&Facts {
-                is_moving: true,
-                ..facts("abcd", "", "b")
-            }),
-            ["node/c", "node/d"]
+        let mut moving = facts("abcd", "", "b");
+        moving.live.standing = Standing::Working;
+        assert_eq!(ids(&moving), ["node/c", "node/d"]);
+    }
+
+    #[test]
+    fn a_takeover_is_advised_only_where_no_blocks_can_be_made() {
+        let advises = |facts: &Facts<'_>| all(facts).iter().any(|one| one.command == TAKE_OVER);
+        assert!(advises(&facts("abcd", "", "b")) && advises(&facts("b", "a", "")));
+        assert!(
+            !advises(&facts("abcd", "", "")),
+            "the others may go on without it"
         );
+        let mut behind = facts("abcd", "", "b");
+        behind.live.standing = Standing::Behind(Behind {
+            blocks: 70,
+            seconds: Some(200),
+        });
+        assert!(!advises(&behind));
+        assert!(
+            all(&behind)[0]
+                .text
+                .ends_with("70. That should take about 4 minutes.")
+        );
+    }
+
+    #[test]
+    fn a_node_that_only_others_hear_is_up() {
+        let mut facts = facts("abcd", "e", "bcde");
+        facts.live.heard_of = facts.live.contacts.split_off(&b"d".to_vec());
+        assert!(ids(&facts).is_empty());
+    }
+
+    #[test]
+    fn a_node_that_has_lost_its_place_or_a_side_chain_says_so() {
+        let mut facts = facts("abcd", "", "bcd");
+        facts.live.side_chains = vec![("hall".into(), SideTrouble::Stalled(vec!["c".into()]))];
+        assert_eq!(ids(&facts), ["side-chain/hall"]);
+        for (ousted, id) in [(Ousted::ByCopy, "copy!"), (Ousted::Retired, "retired!")] {
+            facts.live.ousted = Some(ousted);
+            assert_eq!(ids(&facts), [id]);
+        }
     }
 
     #[test]

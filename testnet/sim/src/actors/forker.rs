@@ -80,6 +80,8 @@ pub(crate) fn blinded(mut message: Message, me: impl Fn(u64) -> Option<NodeIndex
         | Message::BlocksGone(_)
         | Message::StateRequest(_)
         | Message::State(_)
+        | Message::Transfer(..)
+        | Message::Heard(_)
         | Message::Forwarded(_)
         | Message::Recovery(_) => {}
     }

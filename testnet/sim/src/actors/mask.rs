@@ -2,6 +2,7 @@
 
 use bytes::Bytes;
 use dctrl_consensus::Message;
+use dctrl_consensus::flow::Transfer;
 
 use super::{Actor, Stage};
 use crate::clock::{self, Clock};
@@ -23,6 +24,11 @@ pub(crate) trait Mask {
     /// What is done in place of sending this message to this seat.
     fn outgoing(&mut self, to: Seat, message: Message, stage: &mut Stage<'_>) {
         stage.send_message(to, &message);
+    }
+
+    /// Whether this seat gets its answers in pieces.
+    fn sends_pieces(&self, _to: Seat) -> bool {
+        false
     }
 
     /// The clock that the core is shown.
@@ -67,6 +73,11 @@ impl<M: Mask> Actor for Masked<M> {
     }
 
     fn hear(&mut self, from: Seat, message: Message, stage: &mut Stage<'_>) {
+        // Without a wish, the core answers with whole events, which the mask can change.
+        let is_wish = matches!(message, Message::Transfer(_, Transfer::Wish(_)));
+        if is_wish && !self.mask.sends_pieces(from) {
+            return;
+        }
         if let Some(message) = self.mask.incoming(from, message, stage) {
             let message = message.assume_verified();
             self.step(Stimulus::Hear { from, message }, stage);

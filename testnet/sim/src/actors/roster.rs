@@ -80,7 +80,7 @@ impl RosterAttacker {
             transactions: Vec::new(),
         };
         let blocks: Vec<FinalBlock> = (0..FORGED_BLOCKS).map(block).collect();
-        message::blocks_answer(index, offset, blocks, &stage.setting.limits)
+        message::blocks_answer(index, offset, blocks, stage.setting.limits.message_room())
     }
 
     /// An event of another epoch than the present one: the anchor of one with

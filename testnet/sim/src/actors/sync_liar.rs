@@ -1,6 +1,7 @@
 //! Lies about what it has and wants, and gives wrong answers.
 
 use dctrl_consensus::Message;
+use dctrl_consensus::flow::Transfer;
 use dctrl_consensus::message::{Known, Request};
 
 use super::Stage;
@@ -55,6 +56,10 @@ impl SyncLiar {
 }
 
 impl Mask for SyncLiar {
+    fn sends_pieces(&self, to: Seat) -> bool {
+        to.is_multiple_of(2)
+    }
+
     fn outgoing(&mut self, to: Seat, message: Message, stage: &mut Stage<'_>) {
         if stage.chance(400) {
             return stage.send_message(to, &message);
@@ -76,7 +81,18 @@ impl Mask for SyncLiar {
                 events.truncate(usize::try_from(kept).unwrap_or(0));
                 stage.send_message(to, &Message::Events(events));
             }
-            Message::Signatures(_)
+            // A piece that is damaged, or an answer that is longer than what will come of it.
+            Message::Transfer(topic, mut transfer) => {
+                match &mut transfer {
+                    Transfer::Opening { length, .. } => *length += 100,
+                    Transfer::Piece { bytes, .. } => *bytes = vec![1; bytes.len()].into(),
+                    Transfer::Pull { offset, .. } => *offset = u32::MAX,
+                    Transfer::Wish(wish) => (wish.first, wish.room) = (u32::MAX, 0),
+                }
+                stage.send_message(to, &Message::Transfer(topic, transfer));
+            }
+            Message::Heard(_)
+            | Message::Signatures(_)
             | Message::Evidence(_)
             | Message::BlockRequest(_)
             | Message::Blocks(_)

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use bytes::Bytes;
 use dctrl_consensus::snapshot::StateAnswer;
-use dctrl_consensus::{BlockHeader, Certificate, Input, Message, Recipient, RefusalReason};
+use dctrl_consensus::{BlockHeader, Certificate, Input, Message, RefusalReason};
 use dctrl_pipeline::{Question, frame, serve_blocks};
 
 use super::ledger::Ledger;
@@ -113,7 +113,7 @@ impl World {
                 Output::Asked { by, question } => {
                     let answer = self.answer(seat, &question);
                     let process = &mut self.nodes[seat].process;
-                    process.answer(Recipient::One(by), answer);
+                    process.answer(question.answered(by, answer));
                     answers = true;
                 }
                 Output::Forked(proof) => {
@@ -203,10 +203,13 @@ impl World {
 
     fn answer(&mut self, seat: Seat, question: &Question) -> Bytes {
         match question {
-            Question::Blocks { index, offset } => {
+            Question::Blocks {
+                index,
+                offset,
+                room,
+            } => {
                 self.marks.hit(Mark::BlocksServed);
-                let limits = &self.founding.setting.limits;
-                let served = serve_blocks(self.nodes[seat].store(), *index, *offset, limits);
+                let served = serve_blocks(self.nodes[seat].store(), *index, *offset, *room);
                 served.unwrap_or_else(|error| {
                     self.violation(format!("node {seat} cannot serve its blocks: {error}"));
                     Bytes::new()

@@ -64,7 +64,7 @@ struct Watch {
 }
 
 impl Experiment for Watch {
-    fn delay(&mut self, from: usize, to: usize, _now: u64) -> Option<u64> {
+    fn delay(&mut self, from: usize, to: usize, _now: u64, _bytes: usize) -> Option<u64> {
         if self.chance.chance(self.loss_per_mille) {
             return None;
         }

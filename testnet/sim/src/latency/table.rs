@@ -120,7 +120,7 @@ struct Counting {
 }
 
 impl Experiment for Counting {
-    fn delay(&mut self, _from: usize, _to: usize, _now: u64) -> Option<u64> {
+    fn delay(&mut self, _from: usize, _to: usize, _now: u64, _bytes: usize) -> Option<u64> {
         Some(MILLISECOND)
     }
 

@@ -12,7 +12,7 @@ mod crash_points;
 mod outputs;
 mod store;
 
-use dctrl_consensus::{Input, Recipient, Summary, Timestamp};
+use dctrl_consensus::{Input, Summary, Timestamp};
 use dctrl_pipeline::{Application, Pipeline, Rules, Unusable, restore};
 
 pub(crate) use around::{Around, Ended, Habits, Output};
@@ -161,10 +161,10 @@ impl<A: Ordered> Process<A> {
         pipeline.map_or(Ok(()), |pipeline| pipeline.finish(&mut self.around))
     }
 
-    /// Says something in the next turn.
-    pub(crate) fn answer(&mut self, to: Recipient, message: bytes::Bytes) {
-        if let Some(pipeline) = &mut self.pipeline {
-            pipeline.send(to, message);
+    /// Hands the core an answer for a peer in the next turn.
+    pub(crate) fn answer(&mut self, answer: Input) {
+        if self.is_up() {
+            self.waiting.push(answer);
         }
     }
 

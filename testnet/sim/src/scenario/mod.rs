@@ -16,6 +16,7 @@ pub(crate) use load::Submission;
 pub(crate) use strike::{Blow, FLOOD, Strike, places};
 
 use crate::engine::Seat;
+use crate::network::Uplinks;
 use crate::prng::Prng;
 
 pub(crate) const MILLISECOND: u64 = 1_000_000;
@@ -56,6 +57,8 @@ pub(crate) struct Scenario {
     /// The layer in which an epoch is sealed, if one is.
     pub(crate) seal_layers: Option<u64>,
     pub(crate) links: Links,
+    /// Set if the nodes are on home connections.
+    pub(crate) uplinks: Option<Uplinks>,
     /// The longest sync of a disk.
     pub(crate) sync_max: u64,
     pub(crate) cast: Cast,
@@ -119,9 +122,20 @@ impl Scenario {
             failures,
             heal_at,
             strike: None,
+            uplinks: stormy.then(|| at_home(seed, seats)).flatten(),
             prunes: Prng::new(seed ^ 0x0009_4e5e).chance(500),
         }
     }
+}
+
+/// One storm in ten blows over home connections, whose queues are short enough to overflow in it.
+fn at_home(seed: u64, seats: usize) -> Option<Uplinks> {
+    let mut chance = Prng::new(seed ^ 0x0004_03e5);
+    let mut uplinks = chance
+        .chance(100)
+        .then(|| Uplinks::of(&mut chance, seats))?;
+    uplinks.queue = 200 * MILLISECOND;
+    Some(uplinks)
 }
 
 /// One of the seats.

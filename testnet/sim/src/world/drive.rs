@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use dctrl_consensus::{Input, Recipient};
+use dctrl_consensus::Input;
 
 use super::happening::Happening;
 use super::{Waiting, World};
@@ -100,10 +100,7 @@ impl World {
             if ended.is_err() || next.is_empty() {
                 break;
             }
-            for (to, answer) in next.answers {
-                process.answer(Recipient::One(to), answer);
-            }
-            ended = process.turn(self.now, next.installed);
+            ended = process.turn(self.now, next);
         }
         match ended {
             Ok(()) => {

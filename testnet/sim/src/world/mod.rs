@@ -146,7 +146,7 @@ impl World {
             chance,
             now: 0,
             agenda: Agenda::default(),
-            network: Network::new(scenario.seats),
+            network: Network::new(scenario.seats).with(scenario.uplinks.clone()),
             liars: BTreeMap::new(),
             waiting: Vec::new(),
             carried: BTreeMap::new(),

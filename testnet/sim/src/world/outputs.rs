@@ -1,9 +1,7 @@
 //! Carries out and checks the outputs of the nodes' pipelines.
 
 use bytes::Bytes;
-use dctrl_consensus::{
-    BlockHeader, Certificate, EpochStart, Input, Message, PublicKey, RefusalReason,
-};
+use dctrl_consensus::{BlockHeader, Certificate, EpochStart, Input, Message, RefusalReason};
 use dctrl_pipeline::{Question, frame, serve_blocks};
 
 use super::World;
@@ -15,23 +13,10 @@ use crate::network::Parcel;
 use crate::process::Output;
 use crate::scenario::Part;
 
-/// What a node hears in its next turn.
-#[derive(Default)]
-pub(super) struct Next {
-    pub(super) answers: Vec<(PublicKey, Bytes)>,
-    pub(super) installed: Vec<Input>,
-}
-
-impl Next {
-    pub(super) fn is_empty(&self) -> bool {
-        self.answers.is_empty() && self.installed.is_empty()
-    }
-}
-
 impl World {
-    /// Handles the outputs of the node's pipeline since the last time.
-    pub(super) fn hear(&mut self, seat: Seat) -> Next {
-        let mut next = Next::default();
+    /// Handles the outputs of the node's pipeline since the last time, and returns the inputs of its next turn.
+    pub(super) fn hear(&mut self, seat: Seat) -> Vec<Input> {
+        let mut next = Vec::new();
         for output in self.nodes[seat].process.take_outputs() {
             match output {
                 Output::Send { to, frame } => self.send(seat, &to, &frame),
@@ -46,12 +31,12 @@ impl World {
                 Output::SetBack(seq) => self.forgotten(seat, seq),
                 Output::Epoch(start) => self.epoch_begins(seat, &start),
                 Output::Asked { by, question } => {
-                    next.answers.push((by, self.answer(seat, &question)));
+                    next.push(question.answered(by, self.answer(seat, &question)));
                 }
                 Output::Install(step) => {
                     let progress = self.nodes[seat].install(step);
                     let to_input = |(manifest, progress)| Input::Install { manifest, progress };
-                    next.installed.extend(progress.map(to_input));
+                    next.extend(progress.map(to_input));
                 }
                 Output::TookOver(finish) => {
                     let header = finish.certificate.header.clone();
@@ -86,9 +71,13 @@ impl World {
     fn answer(&mut self, seat: Seat, question: &Question) -> Bytes {
         let (node, limits) = (&self.nodes[seat], &self.setting.limits);
         match question {
-            Question::Blocks { index, offset } => {
+            Question::Blocks {
+                index,
+                offset,
+                room,
+            } => {
                 self.marks.hit(Mark::BlocksServed);
-                let served = serve_blocks(node.store(), *index, *offset, limits);
+                let served = serve_blocks(node.store(), *index, *offset, *room);
                 served.unwrap_or_else(|error| {
                     self.violation(format!("node {seat} cannot serve its blocks: {error}"));
                     Bytes::new()

@@ -157,6 +157,7 @@ async fn proven(
         rule: "chain.proof",
         message: "the readings do not lead to an anchor of the main chain".to_owned(),
     };
+    let term = side::term_name(&asked.chain, proof.term_ms);
     let headers: Result<Vec<_>, _> = proof
         .headers
         .iter()
@@ -169,13 +170,7 @@ async fn proven(
     );
     let (first, last) = headers.first().zip(headers.last()).ok_or_else(wrong)?;
     let verifier = context.verifier()?.refreshed(&context.nodes).await;
-    prove::check(
-        context,
-        &verifier,
-        &anchor_key(&asked.chain, last.index),
-        &row,
-    )
-    .await?;
+    prove::check(context, &verifier, &anchor_key(&term, last.index), &row).await?;
     let anchor = Anchor::decode(row.value.as_slice()).map_err(|_| wrong())?;
     let said = Readings::decode(proof.output.as_slice()).map_err(|_| wrong())?;
     let digests: Result<Vec<_>, _> = path
@@ -184,7 +179,7 @@ async fn proven(
         .map(|one| one.as_slice().try_into().map(Digest))
         .collect();
     let holds = anchor.header == last.hash().0
-        && first.cluster.0.0 == side::id(&cluster_id(context.genesis()?), &asked.chain)
+        && first.cluster.0.0 == side::id(&cluster_id(context.genesis()?), &term)
         && headers
             .windows(2)
             .all(|pair| pair[1].previous == pair[0].hash())
@@ -232,7 +227,7 @@ async fn readings(context: &mut Context, args: ReadingsArgs) -> Result<(), Failu
         .map(|(said, anchor)| json!({"readings": said.readings, "anchor": anchor}));
     context
         .out
-        .show(&json!({"readings": list.readings, "proven": shown}), |_| {
+        .show(&json!({"readings": list.readings, "proven": shown, "missing_before_ms": list.missing_before_ms}), |_| {
             let mut table = Table::new(&["time", "sensor", ">value", "words"]);
             for one in list.readings.iter().filter_map(|one| one.reading.clone()) {
                 table.row([
@@ -253,6 +248,10 @@ async fn readings(context: &mut Context, args: ReadingsArgs) -> Result<(), Failu
                     )
                 })
             });
-            table.to_string() + &lines.collect::<String>()
+            let missing = (list.missing_before_ms > 0).then(|| {
+                let since = time(list.missing_before_ms);
+                format!("This node has run the side chain since {since}. Ask another one for older readings.\n")
+            });
+            table.to_string() + &lines.chain(missing).collect::<String>()
         })
 }

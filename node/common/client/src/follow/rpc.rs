@@ -5,15 +5,16 @@
 //! answered is asked first the next time. Handing in twice is harmless,
 //! because an action's id is its content.
 
+mod file;
 mod wait;
 
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use dctrl_proto::v1::{
-    DoorRequest, FactsReply, GetActionRequest, GetFacts, GetPiece, GetReceipt, MachineHeartbeat,
-    Receipt, Refusal, RefusalCode, Replay, ReplayReply, SignedAction, SubmitReply, Submitted,
-    door_reply, door_request,
+    DoorRequest, FactsReply, GetActionRequest, GetFacts, GetReceipt, MachineHeartbeat, Receipt,
+    Refusal, RefusalCode, Replay, ReplayReply, SignedAction, SubmitReply, Submitted, door_reply,
+    door_request,
 };
 use prost::Message;
 use zmq::{Context, POLLOUT, Socket, SocketType};
@@ -226,17 +227,6 @@ impl RpcClient {
         let request = door_request::Request::GetFacts(wanted.clone());
         match self.call(request, timeout)? {
             door_reply::Reply::Facts(facts) => Ok(facts),
-            other => Err(refusal_or(other, timeout)),
-        }
-    }
-
-    /// Reads a piece of a file, for a node. The caller must verify the file's digest.
-    ///
-    /// # Errors
-    /// A refusal, or no answer within `timeout`.
-    pub fn piece(&self, wanted: GetPiece, timeout: Duration) -> Result<Vec<u8>, RpcError> {
-        match self.call(door_request::Request::GetPiece(wanted), timeout)? {
-            door_reply::Reply::Piece(piece) => Ok(piece.bytes),
             other => Err(refusal_or(other, timeout)),
         }
     }

@@ -6,6 +6,7 @@ servers-of-servers-that-vote = Von den { $all } Servern mit Stimmrecht müssen {
 servers-only-can-read-your = Nur { $node } kann die persönlichen Daten deiner Mitglieder lesen. Damit sie nicht mit diesem Server verloren gehen, füge unter „Einstellungen“ einen zweiten Datenverwahrer hinzu.
 servers-invite-server = Server einladen
 servers-catching-up = Holt auf
+servers-shut-out = Ausgeschlossen
 servers-standby = Reserveserver
 servers-votes = Hat Stimmrecht
 servers-needs-bitcoin-backend-before = braucht für das Stimmrecht noch ein Bitcoin-Backend

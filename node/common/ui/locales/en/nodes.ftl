@@ -6,6 +6,7 @@ servers-of-servers-that-vote = Of the { $all } servers that vote, { $needed } ha
 servers-only-can-read-your = Only { $node } can read your members' personal data. So that they outlast it, add a second data custodian under Settings.
 servers-invite-server = Invite a server
 servers-catching-up = Catching up
+servers-shut-out = Shut out
 servers-standby = Standby
 servers-votes = Votes
 servers-needs-bitcoin-backend-before = needs a bitcoin backend before it can vote

@@ -173,21 +173,16 @@ fn a_node_fetches_what_it_boots_even_if_three_others_keep_it() {
 }
 
 #[test]
-fn a_record_with_the_wrong_size_costs_one_request() {
-    let file = vec![7; 2 * PIECE_BYTES + 100];
-    let digest = crate::blobs::digest_of(&file);
-    let fetch = |stated_bytes: usize| {
-        let mut requests = 0;
-        let fetched = download(&digest, stated_bytes as u64, |offset| {
-            requests += 1;
-            let rest = file.get(offset as usize..).unwrap_or_default();
-            Some(rest[..rest.len().min(PIECE_BYTES)].to_vec())
-        });
-        (fetched.is_some_and(|bytes| bytes == file), requests)
-    };
-    assert_eq!(fetch(file.len()), (true, 4));
-    assert_eq!(fetch(file.len() - 1), (false, 1));
-    assert_eq!(fetch(file.len() + 1), (false, 1));
+fn a_large_file_comes_from_the_fastest_of_several_slow_nodes() {
+    let (rates, mut tried) = ([3_000.0, 32_000.0, 100.0], Vec::new());
+    let fetched = from_the_best(0..3, 32 << 20, |node, rate_min| {
+        tried.push(node);
+        (rates[node] >= rate_min)
+            .then(Vec::new)
+            .ok_or(Some(rates[node]))
+    });
+    assert!(fetched.is_some());
+    assert_eq!(tried, [0, 1, 2, 1]);
 }
 
 #[test]

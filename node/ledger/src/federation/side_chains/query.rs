@@ -92,7 +92,7 @@ pub fn require_readings(
     ensure(may, || unknown(name))
 }
 
-/// A side chain's first anchor at or after this height.
+/// The first anchor at or after this height, in the side chain's term with this name.
 #[must_use]
 pub fn anchor_from(state: &dyn StateRead, name: &str, height: u64) -> Option<Anchor> {
     let after = anchor_key(name, height.checked_sub(1)?);

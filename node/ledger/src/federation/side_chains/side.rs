@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use dctrl_proto::action::signing_bytes;
-use dctrl_proto::side::{LIFE_MS, MACHINE, READINGS, READINGS_MAX};
+use dctrl_proto::side::{KEPT_MS, LIFE_MS, MACHINE, READINGS, READINGS_MAX};
 use dctrl_proto::v1::{
     ActionBody, KeptReading, MachineId, Readings, Refusal, SideChain, SideMachine, SideReading,
     SignedAction,
@@ -15,7 +15,6 @@ use prost::Message;
 
 use super::quota::DailyQuota;
 use crate::core::keys::text;
-use crate::core::money::DAY_MS;
 use crate::core::protocol_version::SIDE_CHAIN_LIMITS;
 use crate::core::refuse::{denied, ensure, invalid, precond, unauth};
 use crate::core::votes::Federation;
@@ -25,8 +24,6 @@ use crate::{Applied, BlockInput, Overlay, StateRead};
 
 const VOTES: &[u8] = b"vote/";
 const ROWS: &[u8] = b"reading/";
-/// For how long a reading can be listed.
-const KEPT_MS: u64 = 90 * DAY_MS;
 
 /// What one node has said last of a machine's key.
 #[derive(Clone, Message)]

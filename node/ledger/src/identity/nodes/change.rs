@@ -122,6 +122,14 @@ fn start_anew(one: &mut RosterNode, anew: &NodeReincarnate, free_seat: u32) -> R
     Ok(())
 }
 
+/// The change, if it gives a node a new key that has signed it. Such a node is known to work.
+pub(crate) fn succession(change: &NodeChange) -> Option<&NodeReincarnate> {
+    match &change.kind {
+        Some(Kind::Reincarnate(anew)) if !anew.proof.is_empty() => Some(anew),
+        _ => None,
+    }
+}
+
 /// Refuses a roster in which the remaining nodes alone are not a quorum. It would depend on
 /// untested nodes, and one of those could stop the federation for good.
 pub(crate) fn require_enough(before: &[RosterNode], next: &[RosterNode]) -> Result<(), Refusal> {

@@ -116,7 +116,11 @@ pub(crate) fn check_change(change: &NodeChange) -> Result<(), Refusal> {
             check_endpoint("change.update.door_endpoint", &update.door_endpoint)
         }
         Kind::Reincarnate(anew) => {
-            ensure(anew.new_key.is_empty() == (anew.instance != 0), || {
+            let fits = match anew.new_key.is_empty() {
+                true => anew.instance != 0,
+                false => anew.instance == 0 || !anew.proof.is_empty(),
+            };
+            ensure(fits, || {
                 invalid(
                     "change.reincarnate.instance",
                     reason!("node.instance/unchanged"),

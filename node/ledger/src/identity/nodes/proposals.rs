@@ -140,6 +140,7 @@ pub(super) fn require_working(
     next: &[RosterNode],
     change: &NodeChange,
 ) -> Result<(), Refusal> {
+    let next = super::succession(change).map_or(next, |_| before);
     require_enough(before, next)?;
     if let Some(Kind::SoleVoter(sole)) = &change.kind {
         standbys::require_fit(view, &before[position(before, &sole.key)?])?;

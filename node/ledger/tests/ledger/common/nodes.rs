@@ -70,6 +70,7 @@ pub(crate) fn reincarnate(seed: u8, incarnation: u32) -> Kind {
         new_key: Vec::new(),
         new_curve_key: Vec::new(),
         instance: u64::from(incarnation),
+        proof: Vec::new(),
     })
 }
 

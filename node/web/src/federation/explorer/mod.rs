@@ -200,7 +200,7 @@ async fn overview(viewer: &Viewer, query: Option<String>) -> PageResult {
     Ok(viewer.show(&t!("explorer-nodes"), &status, &main))
 }
 
-/// Answers 200 while this node reaches enough others to order blocks, and 503 otherwise. A
+/// Answers 200 while this node keeps up and enough others are up to order blocks, and 503 otherwise. A
 /// read-only node is healthy while it has no alerts.
 async fn health(viewer: &Viewer) -> PageResult {
     let status = viewer.status().await?;
@@ -211,7 +211,7 @@ async fn health(viewer: &Viewer) -> PageResult {
     let ok = if viewer.is_read_only() {
         status.alerts.is_empty()
     } else {
-        3 * heard > 2 * all
+        3 * heard > 2 * all && super::servers::own_trouble(&status).is_none()
     };
     let body = json!({"ok": ok, "node": status.node, "height": status.height, "final_height": status.final_height, "time_ms": status.time_ms});
     Ok((

@@ -12,7 +12,7 @@ use dctrl_sim::grid::DEPTH_MAX;
 #[derive(Debug, Parser)]
 #[command(version)]
 pub(crate) struct Arguments {
-    /// What is simulated: the core alone under a toy application and liars, or
+    /// What is simulated: the core alone under a toy application and liars, or on home connections, or
     /// the whole system, or payouts, dues, the devices of one list, programs, partners or insiders.
     #[arg(long, value_enum, default_value_t = WorldName::Core)]
     pub(crate) world: WorldName,
@@ -102,6 +102,7 @@ pub(crate) struct Arguments {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub(crate) enum WorldName {
     Core,
+    Home,
     Full,
     Payouts,
     Dues,

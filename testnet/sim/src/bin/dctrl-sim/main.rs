@@ -42,6 +42,9 @@ fn main() -> anyhow::Result<()> {
         let counts = dctrl_sim::devices::run(arguments.first..arguments.first + arguments.seeds)?;
         println!("{}", serde_json::json!({"ok": true, "counts": counts}));
         Ok(())
+    } else if arguments.world == WorldName::Home {
+        let seeds = arguments.first..arguments.first + arguments.seeds;
+        dctrl_sim::home::report(&seeds, &arguments.numbers_of_nodes())
     } else if arguments.world == WorldName::Programs {
         dctrl_sim::programs::report(arguments.first..arguments.first + arguments.seeds)
     } else if arguments.world == WorldName::Partners {

@@ -144,5 +144,6 @@ pub(super) fn reincarnate(
             .unwrap_or_default(),
         new_curve_key: new_curve_key.map(Vec::from).unwrap_or_default(),
         instance: instance.unwrap_or_default(),
+        proof: Vec::new(),
     })
 }

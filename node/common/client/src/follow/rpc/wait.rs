@@ -14,6 +14,20 @@ pub(super) fn receive(
     id: u64,
     deadline: Instant,
 ) -> Result<Option<door_reply::Reply>, RpcError> {
+    // Late answers to earlier requests are passed over.
+    while let Some(reply) = next_reply(socket, deadline)? {
+        if reply.id == id {
+            return Ok(reply.reply);
+        }
+    }
+    Ok(None)
+}
+
+/// The next reply to any request, if one comes in time.
+pub(super) fn next_reply(
+    socket: &Socket,
+    deadline: Instant,
+) -> Result<Option<DoorReply>, RpcError> {
     loop {
         let left = deadline.saturating_duration_since(Instant::now());
         if !poll(socket, POLLIN, left)? {
@@ -24,11 +38,8 @@ pub(super) fn receive(
             Err(zmq::Error::EAGAIN | zmq::Error::EINTR) => continue,
             Err(error) => return Err(error.into()),
         };
-        // Late answers to earlier requests are passed over.
-        if let Ok(reply) = DoorReply::decode(parts.concat().as_slice())
-            && reply.id == id
-        {
-            return Ok(reply.reply);
+        if let Ok(reply) = DoorReply::decode(parts.concat().as_slice()) {
+            return Ok(Some(reply));
         }
     }
 }

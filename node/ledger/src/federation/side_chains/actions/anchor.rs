@@ -2,14 +2,14 @@
 //! nothing.
 
 use dctrl_consensus::Certificate;
-use dctrl_proto::side::anchor_key;
+use dctrl_proto::side::{self, anchor_key};
 use dctrl_proto::v1::{Anchor, ChainsAnchor, Refusal, SideChain};
 
 use crate::core::caller::Caller;
-use crate::core::ids;
 use crate::core::refuse::{aborted, ensure, unauth};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::core::{ids, tables};
 use crate::federation::side_chains;
 use crate::identity::nodes::consensus;
 
@@ -24,7 +24,7 @@ impl Action for ChainsAnchor {
         let chain = side_chains::find(view.state, &self.name)?;
         let (roster, id) = (
             consensus::roster(0, &chain.nodes),
-            consensus::cluster(&chain.id),
+            consensus::cluster(&side::id(&tables::meta(view.state).cluster, &chain.term())),
         );
         let holds = |it: &Certificate| roster.is_some_and(|roster| it.verify(&roster, &id).is_ok());
         let certificate = Certificate::decode(&self.certificate).ok().filter(holds);
@@ -60,7 +60,10 @@ impl Action for ChainsAnchor {
             return String::new();
         }
         side_chains::anchors::count(scope, &chain);
-        scope.put(anchor_key(&chain.name, anchor.height).into_bytes(), &anchor);
+        scope.put(
+            anchor_key(&chain.term(), anchor.height).into_bytes(),
+            &anchor,
+        );
         chain.anchor = Some(anchor);
         side_chains::save(scope, chain)
     }

@@ -1,6 +1,7 @@
 //! `chains.create`
 
 use dctrl_proto::action::Payload;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::side;
 use dctrl_proto::v1::{ChainsCreate, Refusal, SideChain};
 
@@ -71,6 +72,7 @@ impl Action for ChainsCreate {
                 self.anchor_s
             },
             rules: view.protocol_version,
+            has_chosen_nodes: !self.nodes.is_empty() && view.has(Change::SideChainsFollowNodes),
             ..SideChain::default()
         })
     }

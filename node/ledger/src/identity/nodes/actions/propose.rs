@@ -1,14 +1,15 @@
 //! `node.propose`: propose a change of the nodes.
 
 use dctrl_proto::proposal::proposal_digest;
+use dctrl_proto::server::succession_bytes;
 use dctrl_proto::v1::node_change::Kind;
 use dctrl_proto::v1::{NodeChange, NodePropose, NodeRemove, NodeReplace, ProposalState, Refusal};
 
 use crate::core::caller::{Caller, Principal};
-use crate::core::refuse::{ensure, exhausted, exists, invalid, precond};
+use crate::core::refuse::{ensure, exhausted, exists, invalid, precond, unauth};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::core::tables;
+use crate::core::{signatures, tables};
 use crate::identity::nodes;
 use crate::identity::persons::holders;
 
@@ -45,7 +46,15 @@ impl Action for NodePropose {
         nodes::require_free(view, &change)?;
         let before = nodes::everybody(view.state);
         let next = nodes::applied_to(&before, &change, view.next_seat)?;
-        nodes::require_enough(&before, &next)?;
+        if let Some(anew) = nodes::succession(&change) {
+            let bytes = succession_bytes(&cluster, &anew.key);
+            ensure(
+                signatures::holds(&anew.new_key, &bytes, &anew.proof),
+                || unauth(reason!("node.proof")),
+            )?;
+        } else {
+            nodes::require_enough(&before, &next)?;
+        }
         if let Some(Kind::Remove(NodeRemove { key, .. }) | Kind::Replace(NodeReplace { key, .. })) =
             &change.kind
             && !change.force
