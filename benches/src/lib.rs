@@ -15,4 +15,5 @@ pub mod recording;
 pub mod restart;
 pub mod tool;
 pub mod vend;
+pub mod wan;
 pub mod workload;

@@ -4,7 +4,7 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use clap::{Parser, Subcommand};
-use dctrl_benches::{consensus, crowd, idle, import, large, pages, restart, tool, vend};
+use dctrl_benches::{consensus, crowd, idle, import, large, pages, restart, tool, vend, wan};
 use dctrl_testnet::Programs;
 
 /// Measure a federation of processes on this machine.
@@ -22,6 +22,8 @@ struct Arguments {
 enum Command {
     /// From a payment to the machine's pin, over many vends
     Vend(vend::Arguments),
+    /// Purchases and catching up on home connections
+    Wan(wan::Arguments),
     /// From a fob to a tool's relay, online and offline
     Tool(tool::Arguments),
     /// Throughput and latency of consensus, without a ledger
@@ -58,6 +60,7 @@ async fn run(arguments: Arguments) -> anyhow::Result<ExitCode> {
     };
     match arguments.command {
         Command::Vend(bench) => vend::run(bench, programs).await,
+        Command::Wan(bench) => wan::run(bench, programs).await,
         Command::Consensus(bench) => consensus::run(bench, programs).await,
         Command::Tool(bench) => tool::run(bench, programs).await,
         Command::Idle(bench) => idle::run(bench, programs).await,

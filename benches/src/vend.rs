@@ -23,11 +23,11 @@ use self::distribution::Distribution;
 const VEND_LIMIT: Duration = Duration::from_secs(60);
 
 /// Above every price of the testnet.
-const ZERO_CONF_SATS_MAX: u64 = 1_000_000;
+pub(crate) const ZERO_CONF_SATS_MAX: u64 = 1_000_000;
 
 /// The agent's rest between two vends belongs to the machine, not to the
 /// federation that is measured.
-const NO_SPACING: (&str, &str) = ("DCTRL_AGENT__SPACING_MS", "0");
+pub(crate) const NO_SPACING: (&str, &str) = ("DCTRL_AGENT__SPACING_MS", "0");
 
 /// Vends before the measured ones: connections open, caches fill.
 const WARM_UP: u32 = 5;
@@ -112,7 +112,9 @@ async fn measure(
     for federation in federations.iter_mut() {
         federation.start_with(&[NO_SPACING]).await?;
         for _ in 0..WARM_UP {
-            vend(federation).await.context("a first vend failed")?;
+            vend(federation, Duration::ZERO)
+                .await
+                .context("a first vend failed")?;
         }
     }
     story.step(format!("Measuring {vends} vends, one after the other"));
@@ -121,7 +123,7 @@ async fn measure(
         let last = vends.min(first + TURN - 1);
         for (federation, distribution) in federations.iter().zip(&mut distributions) {
             for number in first..=last {
-                let delay_ms = vend(federation).await;
+                let delay_ms = vend(federation, Duration::ZERO).await;
                 distribution.add(delay_ms.with_context(|| format!("vend {number} failed"))?);
             }
         }
@@ -130,11 +132,12 @@ async fn measure(
     Ok(distributions)
 }
 
-/// One vend; gives the time from payment to pulse, milliseconds.
-async fn vend(federation: &Federation) -> Result<u64> {
+/// One vend, which is paid after `pause`; gives the time from payment to pulse, milliseconds.
+pub(crate) async fn vend(federation: &Federation, pause: Duration) -> Result<u64> {
     restock(federation).await?;
     let client = federation.client()?;
     let quote = federation.quote(SLOT_SATS).await?;
+    tokio::time::sleep(pause).await;
     let before = federation.trace().pulses()?.len();
     federation
         .chain()?
@@ -155,7 +158,7 @@ async fn vend(federation: &Federation) -> Result<u64> {
     Ok(pulses[before].after_ms(paid_at_ms))
 }
 
-async fn restock(federation: &Federation) -> Result<()> {
+pub(crate) async fn restock(federation: &Federation) -> Result<()> {
     let slot = federation.client()?.slot(MACHINE, SLOT_SATS).await?;
     if slot.stock > 0 {
         return Ok(());

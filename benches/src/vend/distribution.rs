@@ -18,7 +18,7 @@ impl Distribution {
 
     /// The smallest delay that at least `percent` of all do not exceed,
     /// milliseconds; 0 if there is none.
-    fn percentile_ms(&self, percent: usize) -> u64 {
+    pub(crate) fn percentile_ms(&self, percent: usize) -> u64 {
         let rank = (self.delays_ms.len() * percent).div_ceil(100);
         self.delays_ms
             .get(rank.saturating_sub(1))

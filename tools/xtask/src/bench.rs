@@ -17,6 +17,8 @@ use crate::{
 pub(crate) enum Bench {
     /// From a payment on the simulated chain to the machine's pin, over many vends.
     Vend(Own),
+    /// Purchases and catching up on home connections, with delay, slow uplinks and lost packets.
+    Wan(Own),
     /// From a fob to a tool's relay, online and offline.
     Tool(Own),
     /// Throughput and latency of consensus over processes.
@@ -69,6 +71,7 @@ impl Bench {
             }
             Self::Core { arguments } => return build::core_benches(project, arguments),
             Self::Consensus(own) => ("consensus", own),
+            Self::Wan(own) => ("wan", own),
             Self::Idle(own) => ("idle", own),
             Self::Restart(own) => ("restart", own),
             Self::Crowd(own) => ("crowd", own),
