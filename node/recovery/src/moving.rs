@@ -67,9 +67,11 @@ pub fn leave(config: &Config, folder: &Path) -> anyhow::Result<String> {
         });
     Ok(format!(
         "This server has stopped, and will not run here again. Copy\n\n    {}\n\nto the new computer. \
-         Within two days, run this there, and enter your recovery key:\n\n    dctrl-node restore {}\n{lightning}",
+         Within two days, run this there, and enter your recovery key:\n\n    dctrl-node restore {}\n\n\
+         If you have lost that key, it is in {}.\n{lightning}",
         file.display(),
         file.file_name().unwrap_or_default().display(),
+        backup::key::file(config).display(),
     ))
 }
 

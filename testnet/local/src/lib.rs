@@ -57,7 +57,7 @@ pub use client::{Client, Grpc};
 pub use electrumx::ElectrumX;
 pub use federation::{Federation, MACHINE, NODE_NAMES, Options, SLOT_EMPTY, SLOT_FIAT, SLOT_SATS};
 pub use files::read_used;
-pub use operator::{prints, run};
+pub use operator::{Wire, prints, refit, run};
 pub use ports::{Ports, free_ports};
 pub use process::{Process, STOP_LIMIT};
 pub use programs::{Programs, bitcoind};

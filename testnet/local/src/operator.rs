@@ -11,15 +11,19 @@ use crate::{federation::Federation, wait::until};
 pub(crate) const LIMIT: Duration = Duration::from_secs(45);
 
 /// A FIFO in the place of a reader's serial port, or of sensors.
-pub(crate) struct Wire(fs::File);
+pub struct Wire(fs::File);
 
 impl Wire {
-    pub(crate) fn lay(path: &Path) -> Result<Self> {
+    /// # Errors
+    /// If it cannot be made there.
+    pub fn lay(path: &Path) -> Result<Self> {
         nix::unistd::mkfifo(path, Mode::S_IRUSR | Mode::S_IWUSR)?;
         Ok(Self(fs::File::options().read(true).write(true).open(path)?))
     }
 
-    pub(crate) fn say(&self, line: &str) -> Result<()> {
+    /// # Errors
+    /// If the line cannot be written.
+    pub fn say(&self, line: &str) -> Result<()> {
         Ok((&self.0).write_all(format!("{line}\r\n").as_bytes())?)
     }
 
@@ -60,4 +64,18 @@ pub async fn prints(federation: &Federation, line: &str, words: &str) -> Result<
         },
     )
     .await
+}
+
+/// Starts the vending machine's agent anew, with more before and behind its settings.
+///
+/// # Errors
+/// If the machine does not sell then.
+pub async fn refit(federation: &mut Federation, keys: &str, tables: &str) -> Result<()> {
+    let file = federation.agent_dir().join("agent.toml");
+    fs::write(
+        &file,
+        format!("{keys}\n{}\n{tables}", fs::read_to_string(&file)?),
+    )?;
+    federation.start_agent(&[])?;
+    federation.sells().await
 }

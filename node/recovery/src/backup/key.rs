@@ -9,7 +9,7 @@ use ring::digest::{SHA256, digest};
 
 use super::{BackupError, at};
 
-pub(super) fn file(config: &Config) -> PathBuf {
+pub(crate) fn file(config: &Config) -> PathBuf {
     config.key.with_file_name("backup.key")
 }
 

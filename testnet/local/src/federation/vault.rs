@@ -39,9 +39,16 @@ impl Federation {
 
     /// [`Self::vault`] at any node.
     pub(crate) async fn vault_of(&self, node: usize, words: &str, input: &str) -> Result<String> {
+        self.operate(node, &format!("vault {words}"), input).await
+    }
+
+    /// What `dctrl-node` prints for these words with a node's settings, with `input` typed.
+    ///
+    /// # Errors
+    /// What it says if it fails.
+    pub async fn operate(&self, node: usize, words: &str, input: &str) -> Result<String> {
         let mut command = Command::new(self.programs().node());
         command
-            .arg("vault")
             .args(words.split(' '))
             .arg("--config")
             .arg(self.node_dir(node).join("node.toml"));
@@ -56,13 +63,13 @@ impl Federation {
             .context("no input")?
             .write_all(input.as_bytes())
             .await?;
-        let said = within(Duration::from_secs(30), "the vault", async {
+        let said = within(Duration::from_secs(30), words, async {
             Ok(child.wait_with_output().await?)
         })
         .await?;
         ensure!(
             said.status.success(),
-            "vault {words}: {}",
+            "{words}: {}",
             String::from_utf8_lossy(&said.stderr)
         );
         Ok(String::from_utf8(said.stdout)?)

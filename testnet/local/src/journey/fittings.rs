@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 use crate::clock::programs_at;
 use crate::federation::Federation;
 use crate::journey::browser::Browser;
-pub(crate) use crate::operator::{LIMIT, Wire, prints, run};
+pub(crate) use crate::operator::{LIMIT, Wire, prints, refit, run};
 use crate::programs::Programs;
 use crate::trace::now_ms;
 
@@ -23,17 +23,6 @@ pub(crate) async fn register(federation: &Federation, id: &str) -> Result<()> {
         )],
     )
     .await
-}
-
-/// Starts the vending machine's agent anew, with more before and behind its settings.
-pub(super) async fn refit(federation: &mut Federation, keys: &str, tables: &str) -> Result<()> {
-    let file = federation.agent_dir().join("agent.toml");
-    fs::write(
-        &file,
-        format!("{keys}\n{}\n{tables}", fs::read_to_string(&file)?),
-    )?;
-    federation.start_agent(&[])?;
-    federation.sells().await
 }
 
 /// Restarts the nodes with their clocks ahead of ours.

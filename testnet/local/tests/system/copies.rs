@@ -30,7 +30,7 @@ const INDEX_OF_COPY: u16 = 8;
 const WATCHED: Duration = Duration::from_secs(10);
 
 /// Copies a folder with everything in it, as a backup of files does.
-fn copy_files(from: &Path, to: &Path) -> Result<()> {
+pub(crate) fn copy_files(from: &Path, to: &Path) -> Result<()> {
     let copied = Command::new("cp").arg("-a").arg(from).arg(to).status()?;
     ensure!(copied.success(), "cannot copy {}", from.display());
     Ok(())

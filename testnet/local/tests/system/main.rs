@@ -22,6 +22,7 @@ mod insiders;
 mod lightning_start;
 mod mailer;
 mod main_job;
+mod maintenance;
 mod malformed;
 mod manual;
 mod membership;

@@ -8,7 +8,7 @@ use dctrl_testnet::{Options, Programs, SLOT_SATS, until};
 use crate::stage::{STEP_LIMIT, Stage};
 
 /// Runs `dctrl nodes` with these arguments and the key of a node.
-async fn nodes(stage: &Stage, node: usize, arguments: &[&str]) -> Result<String> {
+pub(crate) async fn nodes(stage: &Stage, node: usize, arguments: &[&str]) -> Result<String> {
     let key = stage.node_dir(node).join("node.key");
     let mut all: Vec<OsString> = vec!["nodes".into()];
     all.extend(arguments.iter().map(OsString::from));

@@ -60,6 +60,7 @@ pub(super) fn genesis(genesis: &Genesis, wallet: Option<&Wallet>) -> String {
         time(genesis.created_at_ms)
     );
     text + &compare(&cluster_id(genesis))
+        + "Then set up your server: dctrl-node setup --founded . --email ADDRESS --smtp HOST\n"
 }
 
 /// The digest with what to do with it.
