@@ -126,10 +126,10 @@ impl CatchUp {
     fn stuck_at(&self, requester: Requester<'_>, flows: &Flows, pace: &Pace) -> Option<Timestamp> {
         let since = self.behind_since?;
         let latest = since.after(EVENTS_FIRST_MAX);
-        Some(if flows.is_busy(Topic::Events) {
-            latest
-        } else if requester.lacks_signers {
+        Some(if requester.lacks_signers {
             since
+        } else if flows.is_busy(Topic::Events) {
+            latest
         } else {
             latest.min(since.max(self.repaired_at).after(pace.request_longest()))
         })
@@ -182,7 +182,11 @@ impl CatchUp {
             let cost = stream.map_or(0, |it| it.answers_left(requester.next, room, now));
             cost.max(ANSWERS_NEAR)
         };
-        let answering = due().filter(|peer| flows.in_vain(peer, Topic::Blocks) < IN_VAIN_MAX);
+        // An answer that is arriving may take for ever, so its peer rules out no other.
+        let answering = due().filter(|peer| {
+            flows.in_vain(peer, Topic::Blocks) < IN_VAIN_MAX
+                && flows.arriving(peer, Topic::Blocks).is_none()
+        });
         let least = answering.map(|peer| cost(&peer)).min();
         let peers = due().filter(|peer| least.is_none_or(|least| cost(peer) <= least));
         let longest = if requester.follows {
@@ -216,7 +220,8 @@ impl CatchUp {
         };
         flows.answered(from, Topic::Blocks, worth);
         if worth != Worth::Nothing {
-            flows.drop_rivals(BLOCKS, !(is_full && stream.holds_block()));
+            let beats_others = is_full && stream.holds_block();
+            flows.drop_rivals(BLOCKS, if beats_others { part.bytes.len() } else { 0 });
         }
         true
     }
@@ -229,6 +234,11 @@ impl CatchUp {
         flows.answered(from, Topic::Blocks, Worth::Nothing);
         self.gone.insert(*from);
         self.gone.len()
+    }
+
+    /// Drops what has been fetched. A whole block that nobody takes would keep this node from asking again.
+    pub(crate) fn drop_streams(&mut self) {
+        self.streams.clear();
     }
 
     /// What was on its way is of no use any more.
@@ -267,5 +277,64 @@ impl CatchUp {
     pub(crate) fn distrust(&mut self, peer: &PublicKey, now: Timestamp, flows: &mut Flows) {
         self.streams.entry(*peer).or_default().distrust(now);
         flows.distrust(peer, Topic::Blocks);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use bytes::Bytes;
+
+    use super::*;
+    use crate::flow::Transfer;
+    use crate::{Ed25519Signer, RosterMember, Signer};
+
+    #[test]
+    fn a_peer_that_never_ends_its_answer_rules_out_no_other() {
+        let [own, honest, liar] =
+            [1, 2, 3].map(|it| Ed25519Signer::from_seed(&[it; 32]).public_key());
+        let roster = Roster::new(
+            0,
+            [("a", own), ("b", honest), ("c", liar)]
+                .map(|(name, key)| RosterMember::new(name, key))
+                .to_vec(),
+        )
+        .unwrap();
+        let (mut catch_up, mut flows) = (CatchUp::default(), Flows::default());
+        let (start, limits) = (Timestamp(0), Limits::STANDARD);
+        for peer in [honest, liar] {
+            catch_up.streams.entry(peer).or_default().ask(1);
+            flows.ask(peer, BLOCKS, start, &limits);
+        }
+        // The beginning of a block of 1 MiB.
+        let bytes = [0, 16, 0, 0].repeat(4096).into();
+        assert!(catch_up.take(
+            &honest,
+            &Blocks {
+                index: 1,
+                offset: 0,
+                bytes
+            },
+            &mut flows
+        ));
+        let opening = Transfer::Opening {
+            asked_at: start,
+            answer: 1,
+            length: 1 << 18,
+            bytes: Bytes::new(),
+        };
+        flows.take(&liar, (Topic::Blocks, opening), start, &limits);
+        let requester = Requester {
+            key: &own,
+            roster: &roster,
+            helpers: &[],
+            next: 1,
+            follows: true,
+            lacks_signers: false,
+        };
+        let next = catch_up.next(requester, &flows, Timestamp(60 * SECOND), &Pace::default());
+        assert!(
+            matches!(next, Next::Ask(peer, _) if peer == honest),
+            "{next:?}"
+        );
     }
 }

@@ -17,6 +17,7 @@ mod speed;
 mod tests;
 mod wire;
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
@@ -27,7 +28,7 @@ pub use self::speed::Speed;
 use self::wire::narrow;
 pub use self::wire::{Topic, Transfer, Wish};
 use crate::id::{PublicKey, Timestamp};
-use crate::limits::{Limits, MESSAGE_OVERHEAD_BYTES};
+use crate::limits::{Limits, MESSAGE_OVERHEAD_BYTES, SECOND};
 
 /// An answer holds so many seconds of its peer's rate: the round trip between two then costs little,
 /// and no peer keeps its turn for long.
@@ -35,6 +36,9 @@ const ANSWER_SECONDS: u64 = 3;
 const ROOM_BYTES_MIN: usize = 16 << 10;
 /// Questions to one peer on one topic whose openings are still taken.
 const UNANSWERED_MAX: u8 = 8;
+/// How long a peer is given that has been asked, and has never sent an opening. It may be sending a whole
+/// answer instead, as the previous release does.
+const FIRST_OPENING: u64 = 4 * SECOND;
 /// How often the pause for a peer that is asked in vain doubles at most.
 const DOUBLINGS_MAX: u32 = 6;
 
@@ -45,7 +49,7 @@ pub(crate) enum Worth {
     Nothing,
     /// Less than there was room for, so the next peer has its turn.
     Some,
-    /// As much as there was room for, so the turn is this peer's alone.
+    /// As much as there was room for, so the turn stays with the fastest such peer.
     Full,
 }
 
@@ -55,6 +59,8 @@ struct Lane {
     /// Answers with the same subject are rivals.
     subject: Option<u32>,
     room: usize,
+    /// Whether the peer is so fast that it is given the room of a whole message.
+    is_fast: bool,
     asked_at: Option<Timestamp>,
     /// How many questions have no opening yet, and the time of the first of them.
     unanswered: (u8, Timestamp),
@@ -63,6 +69,18 @@ struct Lane {
     /// `None` while the answer to the last question is awaited.
     worth: Option<Worth>,
     arriving: Option<Arriving>,
+}
+
+impl Lane {
+    /// When others are asked too. A whole message has its time, since measuring rivals would cost more.
+    fn late_at(&self, wait: u64) -> Option<Timestamp> {
+        let least = if self.is_fast && self.arriving.is_some() {
+            ANSWER_SECONDS * SECOND
+        } else {
+            0
+        };
+        Some(self.asked_at?.after(wait.max(least)))
+    }
 }
 
 #[derive(Debug)]
@@ -78,6 +96,16 @@ struct Arriving {
 struct Peer {
     speed: Speed,
     lanes: BTreeMap<Topic, Lane>,
+}
+
+impl Peer {
+    fn timeout(&self) -> u64 {
+        if self.speed.has_answered() || self.lanes.is_empty() {
+            self.speed.timeout()
+        } else {
+            FIRST_OPENING
+        }
+    }
 }
 
 /// This node's questions to its peers, and the answers that are arriving.
@@ -102,9 +130,9 @@ impl Flows {
     }
 
     /// How long the peer's answer may take before it counts as late.
-    pub(crate) fn patience(&self, peer: &PublicKey) -> u64 {
-        let known = self.peers.get(peer).map(|it| it.speed.patience());
-        known.unwrap_or_else(|| Speed::default().patience())
+    pub(crate) fn timeout(&self, peer: &PublicKey) -> u64 {
+        let known = self.peers.get(peer).map(Peer::timeout);
+        known.unwrap_or_else(|| Speed::default().timeout())
     }
 
     /// Bytes a second that the peer has delivered lately.
@@ -146,25 +174,38 @@ impl Flows {
         let fresh = Lane::default();
         let rivals = self.lanes(topic).filter(|it| it.arriving.is_some()).count();
         let rank = |peer: PublicKey| {
-            let (lane, patience) = (
+            let (lane, timeout) = (
                 self.lane(&peer, topic).unwrap_or(&fresh),
-                self.patience(&peer),
+                self.timeout(&peer),
             );
             let pause = match lane.in_vain.checked_sub(1) {
                 Some(doublings) => {
-                    (patience << doublings.min(DOUBLINGS_MAX)).min(longest.max(patience))
+                    (timeout << doublings.min(DOUBLINGS_MAX)).min(longest.max(timeout))
                 }
                 None => 0,
             };
-            let awaited = self.lanes(topic).filter(|other| {
-                other.worth.is_none() && other.in_vain <= lane.in_vain.saturating_add(1)
-            });
-            let others_at = awaited.filter_map(|other| other.asked_at).max();
-            let others_at = others_at.map(|at| at.after(patience << (2 * rivals).min(8)));
+            let (has_turn, rate) = (lane.worth == Some(Worth::Full), self.rate(&peer));
+            // A rival that is being measured does not hold up a much faster peer.
+            let matter = self
+                .peers
+                .values()
+                .filter(|it| !has_turn || 2 * it.speed.rate() >= rate);
+            let awaited = matter
+                .filter_map(|it| it.lanes.get(&topic))
+                .filter(|other| {
+                    other.worth.is_none() && other.in_vain <= lane.in_vain.saturating_add(1)
+                });
+            let wait = timeout << (2 * rivals).min(8);
+            let others_at = awaited.filter_map(|other| other.late_at(wait)).max();
             let at = others_at.max(lane.asked_at.map(|at| at.after(pause)));
-            let has_turn = lane.worth == Some(Worth::Full);
             let at = at.map_or(now, |at| at.max(now));
-            (at, lane.in_vain, !has_turn, lane.asked_at, peer)
+            (
+                at,
+                lane.in_vain,
+                Reverse(has_turn.then_some(rate)),
+                lane.asked_at,
+                peer,
+            )
         };
         let free = peers.filter(|peer| self.arriving(peer, topic).is_none());
         free.map(rank).min().map(|(at, .., peer)| (peer, at))
@@ -182,6 +223,7 @@ impl Flows {
         let lane = lanes.entry(topic).or_default();
         let room = usize::try_from(speed.rate() * ANSWER_SECONDS).unwrap_or(usize::MAX);
         lane.room = room.max(ROOM_BYTES_MIN).min(limits.message_room());
+        lane.is_fast = room >= limits.message_room();
         lane.unanswered = match lane.unanswered {
             (0, _) => (1, now),
             (count, since) => (UNANSWERED_MAX.min(count + 1), since),
@@ -247,14 +289,6 @@ impl Flows {
 
     /// Notes what the peer's answer has brought, or that it is no longer needed.
     pub(crate) fn answered(&mut self, peer: &PublicKey, topic: Topic, worth: Worth) {
-        if worth == Worth::Full {
-            let lanes = self
-                .peers
-                .values_mut()
-                .filter_map(|it| it.lanes.get_mut(&topic));
-            let holders = lanes.filter(|lane| lane.worth == Some(Worth::Full));
-            holders.for_each(|lane| lane.worth = Some(Worth::Some));
-        }
         if let Some(lane) = self.lane_mut(peer, topic) {
             lane.in_vain = if worth == Worth::Nothing {
                 lane.in_vain
@@ -272,19 +306,17 @@ impl Flows {
         }
     }
 
-    /// Stops pulling the answers on this subject, or only those of them that are parked.
-    pub(crate) fn drop_rivals(
-        &mut self,
-        (topic, subject): (Topic, Option<u32>),
-        only_parked: bool,
-    ) {
+    /// Drops the answers on this subject that are parked, or of which less than `bytes` have arrived. So a
+    /// short answer cannot undo the work on a longer one.
+    pub(crate) fn drop_rivals(&mut self, (topic, subject): (Topic, Option<u32>), bytes: usize) {
         for lane in self
             .peers
             .values_mut()
             .filter_map(|it| it.lanes.get_mut(&topic))
         {
-            let goes =
-                |it: &mut Arriving| lane.subject == subject && (it.is_parked || !only_parked);
+            let goes = |it: &mut Arriving| {
+                lane.subject == subject && (it.is_parked || it.download.arrived() < bytes)
+            };
             if lane.arriving.take_if(goes).is_some() {
                 // It has answered in time, so it only has to wait for its next turn.
                 (lane.worth, lane.in_vain) = (Some(Worth::Some), lane.in_vain.saturating_sub(1));

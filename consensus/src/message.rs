@@ -55,7 +55,7 @@ pub enum Message {
     Recovery(Box<Certificate>),
     /// A step in the transfer of an answer. What it carries is checked when it is complete.
     Transfer(Topic, Transfer),
-    /// The peers that the sender hears directly.
+    /// The peers that the sender hears directly. An empty list asks for the receiver's.
     Heard(Vec<Heard>),
 }
 

@@ -72,7 +72,9 @@ impl Repair {
                 ask_at: now.after(pace.request_grace),
             });
         }
-        (closed.is_some(), gap.map(|it| it.ask_at))
+        // A peer that only takes its claim back has delivered nothing.
+        let is_filled = closed.is_some_and(|it| have[it.creator] >= it.count);
+        (is_filled, gap.map(|it| it.ask_at))
     }
 
     /// The ranges to ask the peer for, each of at most `events_max` events.
@@ -110,6 +112,13 @@ mod tests {
         assert_eq!(
             repair.ranges(PEER, &[3, 1, 0], 4),
             [(NodeIndex(0), 3, 7), (NodeIndex(2), 0, 2)]
+        );
+        repair.compare(PEER, &[0; 3], later, &pace);
+        repair.stated(PEER, &[0; 3]);
+        assert_eq!(
+            repair.compare(PEER, &[0; 3], later, &pace),
+            (false, None),
+            "taken back"
         );
     }
 }

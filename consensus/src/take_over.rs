@@ -201,7 +201,7 @@ impl TakeOver {
         let questions = asked.iter().map(ask).collect();
         let slowest = asked
             .iter()
-            .map(|peer| 2 * ground.flows.patience(peer))
+            .map(|peer| 2 * ground.flows.timeout(peer))
             .max();
         let until = ground.now.after(slowest.unwrap_or(0));
         let poll = Poll::new(asked, until.max(ground.later(ANSWER_TIMEOUT)));

@@ -53,7 +53,9 @@ pub(crate) fn start(
     space: Space,
 ) -> Result<StartedHosting, RunError> {
     let sink = database::start(&config.database, &config.log.dir, gateway)?;
-    let owner = hex::encode(&identity.public_key()[..8]);
+    let owner = hex::encode(
+        &dctrl_recovery::keys::first(&config.key).unwrap_or_else(|| identity.public_key())[..8],
+    );
     let hosting = Hosting::new(Parts {
         service: Service::new(gateway.clone(), Access::Public, watch::channel(false).1),
         key: identity.public_key(),

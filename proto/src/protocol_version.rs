@@ -39,6 +39,7 @@ changes! {
     4 QuotesHoldNothing: "A unit is held only once its price is paid or on its way, and unpaid quotes give way when it is gone."
     4 MachineIncidents: "The people in charge of a machine are told when something stops working, and when it works again."
     4 SideChainsFollowNodes: "A side chain goes on with the new keys, disks and successors of its nodes."
+    4 LightningFollowsKey: "A node that gives itself a new key keeps its Lightning terms and invoices."
 }
 
 impl Change {

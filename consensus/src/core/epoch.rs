@@ -278,7 +278,7 @@ impl Core {
             |peer: &_| roster.index_of(peer).is_some() || self.contacts.contains_key(peer);
         self.catch_up.begin(epoch, roster, is_known);
         self.flows.retain(is_known);
-        self.flows.drop_rivals(EVENTS, false);
+        self.flows.drop_rivals(EVENTS, usize::MAX);
         if self.stop == Some(Stop::Amnesia) {
             // What this node sent and forgot belongs to the epoch that ended;
             // whether it was in this one too, a quorum must say.

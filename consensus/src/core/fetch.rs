@@ -27,6 +27,7 @@ impl Core {
         }
         // The state that comes is that of a later block.
         if self.take_over.installs() {
+            self.catch_up.drop_streams();
             return None;
         }
         let next = self

@@ -4,21 +4,42 @@ use super::Core;
 use crate::flow::Topic;
 use crate::id::{PublicKey, Timestamp};
 use crate::interface::{Contact, Recipient};
-use crate::limits::MILLISECOND;
+use crate::limits::{MILLISECOND, SECOND};
 use crate::message::{HEARD_MAX, Heard, Message};
 use crate::standing::{Behind, Lag, Pulse, SILENCE_MAX};
+
+const ASK_HEARD_PAUSE_MAX: u64 = 60 * SECOND;
 
 impl Core {
     fn is_recent(&self, heard: Timestamp) -> bool {
         self.now.since(heard) <= SILENCE_MAX
     }
 
-    /// Tells the peers whom this node hears, at the pace of idle summaries.
-    pub(super) fn tell_heard(&mut self) {
-        if self.now < self.tell_heard_at {
-            return;
+    fn is_missed(&self, peer: &PublicKey) -> bool {
+        let direct = self.contacts.get(peer);
+        direct.is_none_or(|it| self.now.since(it.heard) > SILENCE_MAX / 2)
+    }
+
+    /// Asks the peers whom they hear: at the pace of idle summaries while somebody is missed here, and
+    /// otherwise ever more rarely, to learn of standbys that only others hear.
+    pub(super) fn ask_heard(&mut self) {
+        let members = self.epoch.roster().members.iter().map(|it| &it.key);
+        let mut peers = members
+            .chain(self.contacts.keys())
+            .chain(self.heard_of.keys());
+        let misses = peers.any(|it| *it != self.key && self.is_missed(it));
+        let (asked_at, pause) = &mut self.asked_heard;
+        if misses {
+            *pause = self.config.pace.idle_summary_interval / 2;
         }
-        self.tell_heard_at = self.now.after(self.config.pace.idle_summary_interval / 2);
+        if self.now.since(*asked_at) >= *pause {
+            (*asked_at, *pause) = (self.now, ASK_HEARD_PAUSE_MAX.min(2 * *pause));
+            self.send(Recipient::All, &Message::Heard(Vec::new()));
+        }
+    }
+
+    /// Tells a peer whom this node hears. Only a voter is believed.
+    pub(super) fn tell_heard(&mut self, to: PublicKey) {
         let recent = self
             .contacts
             .iter()
@@ -30,12 +51,12 @@ impl Core {
         });
         let heard: Vec<Heard> = heard.collect();
         // A single peer would only learn of itself.
-        if heard.len() > 1 {
-            self.send(Recipient::All, &Message::Heard(heard));
+        if heard.len() > 1 && self.epoch.me().is_some() {
+            self.send(Recipient::One(to), &Message::Heard(heard));
         }
     }
 
-    /// Notes the peers that another one hears, and this node does not.
+    /// Notes the peers that a voter hears, and this node does not.
     pub(super) fn note_heard(&mut self, all: &[Heard]) {
         let mut heard_of = std::mem::take(&mut self.heard_of);
         heard_of.retain(|_, it| self.is_recent(it.heard));
@@ -45,12 +66,10 @@ impl Core {
                     .0
                     .saturating_sub(u64::from(one.ms_ago) * MILLISECOND),
             );
-            let direct = self.contacts.get(&one.peer);
-            let is_missed = direct.is_none_or(|it| self.now.since(it.heard) > SILENCE_MAX / 2);
             let is_news = heard_of.get(&one.peer).is_none_or(|it| it.heard < heard);
             let has_room =
                 heard_of.len() < HEARD_MAX || self.epoch.roster().index_of(&one.peer).is_some();
-            if is_missed && is_news && has_room {
+            if self.is_missed(&one.peer) && is_news && has_room {
                 let final_index = one.final_index;
                 heard_of.insert(one.peer, Contact { heard, final_index });
             }

@@ -92,7 +92,8 @@ pub struct Core {
     contacts: BTreeMap<PublicKey, Contact>,
     /// The peers that only others hear, and when this node next says whom it hears.
     heard_of: BTreeMap<PublicKey, Contact>,
-    tell_heard_at: Timestamp,
+    /// When the peers were last asked whom they hear, and the pause until the next time.
+    asked_heard: (Timestamp, u64),
     lag: Option<Lag>,
     /// When the last block became final, or else the time of the first step.
     moved_at: Option<Timestamp>,
@@ -155,7 +156,7 @@ impl Core {
             digest_kind: PayloadDigest::default(),
             contacts: BTreeMap::new(),
             heard_of: BTreeMap::new(),
-            tell_heard_at: Timestamp(0),
+            asked_heard: (Timestamp(0), crate::limits::SECOND),
             lag: None,
             moved_at: None,
             waiting_since: None,

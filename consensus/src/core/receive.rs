@@ -23,7 +23,7 @@ impl Core {
             }
             Message::Recovery(certificate) => return self.recovery_announced(*certificate),
             Message::Transfer(topic, transfer) => return self.transfer(peer, topic, transfer),
-            Message::Heard(heard) => return self.note_heard(&heard),
+            Message::Heard(ref heard) if heard.is_empty() => return self.tell_heard(peer),
             Message::Known(ref known) => self.note_contact(peer, known),
             _ => {}
         }
@@ -49,11 +49,11 @@ impl Core {
             Message::BlocksGone(gone) => self.blocks_gone(&peer, gone),
             Message::State(answer) => self.state_answered(&peer, answer),
             Message::Forwarded(transactions) => self.take_forwarded(transactions),
+            Message::Heard(heard) => self.note_heard(&heard),
             Message::BlockRequest(_)
             | Message::StateRequest(_)
             | Message::Recovery(_)
-            | Message::Transfer(..)
-            | Message::Heard(_) => {}
+            | Message::Transfer(..) => {}
         }
     }
 
@@ -95,7 +95,8 @@ impl Core {
     /// may still be on their way are left out, because summaries come faster than a slow link answers.
     fn resend_signatures(&mut self, peer: NodeIndex, known: &Known) {
         let (sent, since) = &mut self.epoch.signatures_resent[peer.position()];
-        if self.now.since(*since) >= self.config.pace.request_longest() / 2 {
+        let is_waiting = known.signed > known.final_index;
+        if is_waiting && self.now.since(*since) >= self.config.pace.request_longest() / 2 {
             *sent = 0;
         }
         let through = known.signed.saturating_add(SIGNATURES_AHEAD);

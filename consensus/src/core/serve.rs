@@ -77,7 +77,7 @@ impl Core {
             self.send(Recipient::All, &Message::Known(known));
         }
         self.announce_recovery();
-        self.tell_heard();
+        self.ask_heard();
         self.summary_at = self.now.after(self.summary_interval);
         let slowest = self.config.pace.idle_summary_interval;
         self.summary_interval = self.summary_interval.saturating_mul(2).min(slowest);
@@ -149,23 +149,32 @@ impl Core {
             return;
         };
         events.retain(|event| self.epoch.dag.find(&event.id()).is_none());
-        let verified = Message::Events(events).verify_by(self.config.scheme, &self.epoch.start);
         let before = self.epoch.dag.encoded_bytes();
-        if let Ok(VerifiedMessage(Message::Events(events))) = verified {
-            events
-                .into_iter()
-                .for_each(|event| self.accept(event, from));
+        // Parents come first, so after a batch that brings nothing, the rest is not worth verifying.
+        for batch in events.chunks(self.config.limits.request_hashes_max) {
+            let count = self.epoch.dag.len();
+            let verified =
+                Message::Events(batch.to_vec()).verify_by(self.config.scheme, &self.epoch.start);
+            if let Ok(VerifiedMessage(Message::Events(events))) = verified {
+                events
+                    .into_iter()
+                    .for_each(|event| self.accept(event, from));
+            }
+            if self.epoch.dag.len() <= count {
+                break;
+            }
         }
-        let worth = match self.epoch.dag.encoded_bytes().saturating_sub(before) {
+        let bytes = self.epoch.dag.encoded_bytes().saturating_sub(before);
+        let worth = match bytes {
             0 => Worth::Nothing,
-            bytes if bytes < self.flows.room(&peer, topic) / 2 => Worth::Some,
+            _ if bytes < self.flows.room(&peer, topic) / 2 => Worth::Some,
             _ => Worth::Full,
         };
         self.flows.answered(&peer, topic, worth);
         if worth != Worth::Nothing {
             self.catch_up.repaired(self.now);
-            self.flows
-                .drop_rivals((topic, EVENTS.1), worth != Worth::Full);
+            let beaten = if worth == Worth::Full { bytes } else { 0 };
+            self.flows.drop_rivals((topic, EVENTS.1), beaten);
         }
     }
 

@@ -103,7 +103,7 @@ impl Core {
             _ => None,
         };
         if subject.is_some() {
-            self.flows.drop_rivals((Topic::State, subject), false);
+            self.flows.drop_rivals((Topic::State, subject), usize::MAX);
         }
         self.out.extend(next.map(Output::Install));
     }
@@ -149,7 +149,7 @@ impl Core {
         let put_back = self.own_unordered();
         self.fetching = None;
         self.catch_up.forget();
-        self.flows.drop_rivals(BLOCKS, false);
+        self.flows.drop_rivals(BLOCKS, usize::MAX);
         self.lag = None;
         self.finality.take_over(&header);
         self.begin(epoch, &header, taken.roster, &[]);

@@ -10,6 +10,8 @@ use crate::limits::{Limits, SECOND};
 
 /// A wish and its answer are kept for so long after their last use.
 const KEPT: u64 = 60 * SECOND;
+/// An answer is dropped once it has been pulled so many times over, since pulls cost their sender little.
+const COPIES_MAX: usize = 3;
 
 #[derive(Debug)]
 struct Served {
@@ -17,6 +19,8 @@ struct Served {
     used_at: Timestamp,
     /// The latest answer, with its number.
     answer: Option<(u32, Bytes)>,
+    /// Bytes of it that have been pulled, including repeats.
+    pulled: usize,
 }
 
 /// Memory: one message for each peer and topic.
@@ -32,6 +36,7 @@ impl Answers {
             wish,
             used_at: now,
             answer: None,
+            pulled: 0,
         };
         self.served.insert((peer, topic), served);
     }
@@ -56,20 +61,13 @@ impl Answers {
         self.count = self.count.wrapping_add(1);
         let bytes = piece(answer, 0, served.wish.first, limits);
         served.answer = (bytes.len() < answer.len()).then(|| (self.count, answer.clone()));
+        served.pulled = 0;
         Some(Transfer::Opening {
             asked_at: served.wish.asked_at,
             answer: self.count,
             length: narrow(answer.len()),
             bytes,
         })
-    }
-
-    /// The answer with this number, if it is still kept.
-    fn kept(&mut self, key: (PublicKey, Topic), number: u32, now: Timestamp) -> Option<&Bytes> {
-        let served = self.served.get_mut(&key)?;
-        served.used_at = now;
-        let (kept, answer) = served.answer.as_ref()?;
-        (*kept == number).then_some(answer)
     }
 
     /// The piece that a peer pulls.
@@ -80,11 +78,17 @@ impl Answers {
         now: Timestamp,
         limits: &Limits,
     ) -> Transfer {
-        let kept = self.kept(key, answer, now);
+        let bytes = self.served.get_mut(&key).and_then(|served| {
+            served.used_at = now;
+            let (_, kept) = served.answer.as_ref().filter(|it| it.0 == answer)?;
+            let bytes = piece(kept, offset, length, limits);
+            served.pulled = served.pulled.saturating_add(bytes.len());
+            (served.pulled <= COPIES_MAX * kept.len()).then_some(bytes)
+        });
         Transfer::Piece {
             answer,
             offset,
-            bytes: kept.map_or_else(Bytes::new, |kept| piece(kept, offset, length, limits)),
+            bytes: bytes.unwrap_or_default(),
         }
     }
 

@@ -5,9 +5,12 @@ use std::ops::Range;
 
 use super::speed::{Flight, Speed};
 use crate::id::Timestamp;
+use crate::limits::SECOND;
 
 /// How often a late piece is requested again, each time after twice the wait.
 const REPEATS_MAX: u32 = 7;
+/// The longest of those waits, so that a transfer goes on soon after an outage.
+const WAIT_MAX: u64 = 8 * SECOND;
 
 #[derive(Debug)]
 struct Requested {
@@ -54,6 +57,10 @@ impl Download {
         self.bytes.len() - self.offset + self.in_flight()
     }
 
+    pub(super) fn arrived(&self) -> usize {
+        self.bytes.len() - self.left()
+    }
+
     /// Whether the peer has been silent for so long that the transfer should be given up.
     #[must_use]
     pub fn is_lost(&self) -> bool {
@@ -75,16 +82,20 @@ impl Download {
     }
 
     fn late_at(&self, speed: &Speed) -> Timestamp {
-        self.awaited_since.after(speed.patience() << self.repeats)
+        self.awaited_since
+            .after(WAIT_MAX.min(speed.timeout() << self.repeats))
     }
 
     /// When there is something to request, unless a piece arrives before.
     #[must_use]
     pub fn due(&self, speed: &Speed, now: Timestamp) -> Timestamp {
-        if self.may_go_on(speed, now) {
-            self.paced_until
-        } else {
+        if !self.may_go_on(speed, now) {
             self.late_at(speed)
+        } else if self.requested.is_empty() {
+            // Time stands still while a clock that was set back catches up.
+            self.paced_until.min(now)
+        } else {
+            self.paced_until
         }
     }
 

@@ -28,8 +28,8 @@ const BASE_LIFE: u64 = 5 * SECOND;
 /// A peer counts as measured after this many bytes, even if they never filled its link.
 const MEASURED_BYTES: u64 = 256 << 10;
 /// The shortest and the longest wait for an answer, before any doubling.
-const PATIENCE_MIN: u64 = 60 * MILLISECOND;
-const PATIENCE_MAX: u64 = 4 * SECOND;
+const TIMEOUT_MIN: u64 = 60 * MILLISECOND;
+const TIMEOUT_MAX: u64 = 4 * SECOND;
 
 /// What is known of the link from one peer. Rates are bytes a second, and times are nanoseconds.
 #[derive(Debug, Default)]
@@ -67,9 +67,13 @@ impl Speed {
         self.calm.is_some() || self.bytes >= MEASURED_BYTES
     }
 
+    pub(super) fn has_answered(&self) -> bool {
+        self.trip > 0
+    }
+
     /// How long an answer is waited for before it counts as late.
-    pub(crate) fn patience(&self) -> u64 {
-        (self.trip + self.trip / 2 + 4 * self.deviation).clamp(PATIENCE_MIN, PATIENCE_MAX)
+    pub(crate) fn timeout(&self) -> u64 {
+        (self.trip + self.trip / 2 + 4 * self.deviation).clamp(TIMEOUT_MIN, TIMEOUT_MAX)
     }
 
     /// The length of the next piece.
@@ -104,7 +108,7 @@ impl Speed {
 
     /// An answer has begun this long after its question.
     pub(super) fn answered(&mut self, trip: u64) {
-        let trip = trip.min(PATIENCE_MAX);
+        let trip = trip.clamp(1, TIMEOUT_MAX);
         if self.trip == 0 {
             (self.trip, self.deviation) = (trip, trip / 8);
         }
@@ -120,7 +124,7 @@ impl Speed {
         let is_renewed = flight.in_flight == flight.bytes && self.is_stale(now);
         let (base, _) = *match &mut self.base {
             Some(base) if !is_renewed && base.0 <= trip => base,
-            base => base.insert((trip.min(PATIENCE_MAX), now)),
+            base => base.insert((trip.min(TIMEOUT_MAX), now)),
         };
         let met_queue = trip >= base + queue(base) / 2;
         self.calm = if met_queue {

@@ -88,3 +88,50 @@ fn a_download_from_a_silent_peer_is_given_up() {
     }
     assert!(now.0 < 60 * SECOND && bytes < 16 << 10, "{now:?}, {bytes}");
 }
+
+#[test]
+fn a_short_answer_does_not_undo_a_longer_one() {
+    let mut flows = Flows::default();
+    flows.ask(HONEST, ABOUT, Timestamp(0), &LIMITS);
+    flows.take(&HONEST, opening(9_000), Timestamp(0), &LIMITS);
+    flows.pull(Timestamp(0), |_, _, _| {});
+    for (bytes, goes_on) in [(3, true), (4, false)] {
+        flows.drop_rivals(ABOUT, bytes);
+        assert_eq!(flows.is_busy(ABOUT.0), goes_on);
+    }
+}
+
+#[test]
+fn an_answer_cannot_be_pulled_over_and_over() {
+    let (mut answers, now) = (Answers::default(), Timestamp(0));
+    answers.wish(
+        LIAR,
+        ABOUT.0,
+        Flows::default().ask(HONEST, ABOUT, now, &LIMITS),
+        now,
+    );
+    answers.open(LIAR, ABOUT.0, &vec![1; 100_000].into(), &LIMITS);
+    let pull = |_| match answers.pull((LIAR, ABOUT.0), (1, 0, u32::MAX), now, &LIMITS) {
+        Transfer::Piece { bytes, .. } => bytes.len(),
+        other => panic!("{other:?}"),
+    };
+    assert_eq!((0..100).map(pull).sum::<usize>(), 300_000);
+}
+
+#[test]
+fn a_download_goes_on_while_time_stands_still() {
+    let (mut download, mut speed) = (Download::new(1 << 20, &[]), Speed::default());
+    let first = download.request(&mut speed, Timestamp(0)).unwrap();
+    let now = Timestamp(100 * MILLISECOND);
+    download.take(&mut speed, 0, &vec![0; first.len()], now);
+    while let Some(range) = download.request(&mut speed, now) {
+        // This one keeps the round trip that was measured before.
+        download.take(
+            &mut Speed::default(),
+            range.start,
+            &vec![0; range.len()],
+            now,
+        );
+    }
+    assert_eq!(download.left(), 0);
+}

@@ -130,10 +130,12 @@ fn no_slow_or_flooding_peer_holds_a_node_back() {
 #[test]
 fn nodes_of_the_previous_release_still_help_a_node_to_catch_up() {
     for missed in [Missed::Events, Missed::Blocks, Missed::State] {
-        let (mut federation, backlog) = away(missed, 4, 20_000);
+        let (mut federation, backlog) = away(missed, 8, 50_000);
         federation.old.extend(0..LATE);
         slow_down(&mut federation, MEGABIT, 20);
-        catch_up(&mut federation, backlog, MEGABIT);
+        let (moved, _) = catch_up(&mut federation, backlog, MEGABIT);
+        // Each of the three sends its first answer whole.
+        assert!(moved <= 450, "{missed:?}: {moved}%");
         assert_eq!(federation.seen[LATE].state, federation.seen[0].state);
     }
 }
@@ -183,7 +185,7 @@ fn a_node_that_catches_up_says_how_long_it_will_take_and_misses_nobody() {
         slow_down(&mut federation, QUARTER_MEGABIT, 50);
         let goal = height(&federation, 0);
         federation.restart(LATE);
-        federation.run(15 * SECOND);
+        federation.run(if missed == Missed::State { 15 } else { 45 } * SECOND);
         let Standing::Behind(behind) = standing(&federation, LATE) else {
             panic!("{missed:?}: {:?}", standing(&federation, LATE));
         };
@@ -191,7 +193,7 @@ fn a_node_that_catches_up_says_how_long_it_will_take_and_misses_nobody() {
             assert!((0..4).all(|node| standing(it, node) != Standing::NoQuorum));
             height(it, LATE) >= goal
         });
-        let said = behind.seconds.unwrap() * SECOND;
+        let said = behind.seconds.unwrap_or(0) * SECOND;
         assert!(
             (took / 2..2 * took).contains(&said),
             "{missed:?}: {said} for {took}"

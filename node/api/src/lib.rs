@@ -43,6 +43,7 @@ mod watched;
 
 pub use acknowledge::{ActionId, Question, acknowledge};
 pub use asker::{Access, vouch_for};
+pub use dctrl_http::UPLOAD_RATE_MIN;
 pub use dctrl_ledger::query::BillingEffect;
 pub use dctrl_ledger::query::DirectoryEntry;
 pub use decrypt::Decryptor;

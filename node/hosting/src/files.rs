@@ -91,7 +91,7 @@ impl Hosting {
             if bytes.len() > BYTES_MAX {
                 return Err(refused(Invalid, "file.bytes", "A file has 64 MiB at most."));
             }
-            let earned = Duration::from_secs(bytes.len() as u64 / dctrl_http::UPLOAD_RATE_MIN);
+            let earned = Duration::from_secs(bytes.len() as u64 / dctrl_api::UPLOAD_RATE_MIN);
             if began.elapsed() > UPLOAD_TIMEOUT + earned {
                 return Err(too_slow());
             }

@@ -51,6 +51,8 @@ pub struct Config {
     pub name: String,
     /// The operator is alerted when the inbound capacity falls below this.
     pub low_sats: Sats,
+    /// The seed of the node's previous key, under which top-ups may still be open.
+    pub former_secret: Option<[u8; 32]>,
 }
 
 /// Starts the worker, and the Lightning node if that is built in.
@@ -70,6 +72,7 @@ pub fn start(common: Common, config: Config) -> Result<Running, StartError> {
         issuer: Issuer {
             backend,
             secret: common.identity.seed(),
+            former_secret: config.former_secret,
             cluster: common.federation.cluster,
             name: config.name,
         },

@@ -44,7 +44,7 @@ use crate::{Step, log_folder};
 pub(crate) use archive::write_into;
 pub use archive::{Archive, archive, archives, for_undoing, is_on_data_disk};
 pub use key::recovery_key;
-pub use restore::{restore, scratch_folder};
+pub use restore::{Mode, restore, scratch_folder};
 pub use schedule::Schedule;
 
 const SUMS: &str = "SHA256SUMS";
@@ -168,6 +168,9 @@ fn locations(config: &Config, extent: Extent) -> Vec<(&'static str, PathBuf)> {
         (SETTINGS, Some(config.file.clone())),
         (GENESIS, Some(config.genesis.clone())),
         (KEY, Some(config.key.clone())),
+        ("node.key.new", Some(crate::keys::proposed(config))),
+        ("node.key.former", Some(crate::keys::former(config))),
+        ("node.key.first", Some(crate::keys::first_file(&config.key))),
         (
             GUARD,
             Some(Disk::new(&config.data, &config.key).guard().to_owned()),
@@ -218,6 +221,20 @@ struct Contents {
     _held: Option<Box<dyn std::any::Any>>,
 }
 
+/// Gives the files in a folder to its owner when it is dropped. Opening a store as root makes new ones.
+struct KeepOwner(PathBuf);
+
+impl Drop for KeepOwner {
+    fn drop(&mut self) {
+        for entry in fs::read_dir(&self.0).into_iter().flatten().flatten() {
+            drop(dctrl_settings::home::inherit_owner(&entry.path()));
+            if entry.file_type().is_ok_and(|it| it.is_dir()) {
+                drop(Self(entry.path()));
+            }
+        }
+    }
+}
+
 fn contents(config: &Config, extent: Extent) -> Result<Contents, BackupError> {
     let mut contents = Contents {
         files: Vec::new(),
@@ -230,13 +247,18 @@ fn contents(config: &Config, extent: Extent) -> Result<Contents, BackupError> {
             match dctrl_control::hold(&config.data).map_err(BackupError::Node)? {
                 Some(held) => (held.folder.clone(), held.height, Box::new(held)),
                 None => {
+                    let owner = KeepOwner(config.data.clone());
                     let store = Store::open(&config.data, &Options::default())?;
-                    let held = dctrl_control::hold_intact(&store, &SideStores::new(&config.data))
+                    let side_chains = SideStores::new(&config.data);
+                    let held = dctrl_control::hold_intact(&store, &side_chains)
                         .map_err(at(&config.data))?;
-                    if matches!(Step::read(config), Some(Step::Moved { .. })) {
+                    // Without one of its side chains, the node must not go on as the same disk.
+                    let is_whole =
+                        SideStores::new(&held.folder()).names().len() == side_chains.names().len();
+                    if is_whole && matches!(Step::read(config), Some(Step::Moved { .. })) {
                         locations.push((MOVED, crate::file(config)));
                     }
-                    (held.folder(), held.height(), Box::new(held))
+                    (held.folder(), held.height(), Box::new((held, owner)))
                 }
             };
         locations.push((DATA, folder));

@@ -8,6 +8,7 @@
 pub mod backup;
 pub mod clock_leap;
 pub mod db;
+pub mod keys;
 pub mod log_folder;
 mod lost;
 pub mod moving;
@@ -73,8 +74,10 @@ pub enum Step {
     },
     /// Start afresh with the key that waits in the log folder.
     Rejoin,
-    /// Go on with the key that waits in the log folder, and keep everything else.
+    /// Go on with the proposed key, and keep everything else.
     NewKey,
+    /// Go back to the former key, because the proposed one has not been approved yet.
+    FormerKey,
     /// The node has moved to another computer, so it must not run here.
     Moved {
         /// The number of its disk, which goes with it.
@@ -111,11 +114,6 @@ fn lost_recoveries(config: &Config, store: &Store) -> Option<u32> {
 /// The key with which a node joins again.
 pub fn next_key(config: &Config) -> PathBuf {
     config.log.dir.join("next.key")
-}
-
-/// The key that a node has proposed as its next.
-pub fn new_key(config: &Config) -> PathBuf {
-    config.log.dir.join("new.key")
 }
 
 fn roster_file(config: &Config) -> PathBuf {
@@ -243,15 +241,22 @@ pub fn before_opening(config: &Config) -> anyhow::Result<()> {
             Step::Cleared => rewind::move_in(config).map(|()| Some(Step::Rewound))?,
             Step::Superseded { index, time_ms } => give_way(config, index, time_ms)?,
             Step::Moved { .. } => anyhow::bail!(moving::MOVED),
-            Step::NewKey => {
-                if new_key(config).exists() {
-                    home::save_key(&Identity::load(&new_key(config))?, &config.key)?;
-                }
-                home::remove(&new_key(config)).map(|()| None)?
+            Step::NewKey => keys::exchange(config, &keys::proposed(config), &keys::former(config))
+                .map(|()| None)?,
+            Step::FormerKey => {
+                keys::exchange(config, &keys::former(config), &keys::proposed(config))
+                    .map(|()| None)?
             }
             Step::Rejoin => {
                 let (next, aside) = (Identity::load(&next_key(config))?, set_data_aside(config)?);
                 fs::copy(&config.key, aside.join("node.key"))?;
+                [
+                    keys::first_file(&config.key),
+                    keys::former(config),
+                    keys::proposed(config),
+                ]
+                .iter()
+                .try_for_each(|file| home::remove(file))?;
                 home::save_key(&next, &config.key).map(|()| None)?
             }
         };

@@ -67,7 +67,7 @@ pub fn leave(config: &Config, folder: &Path) -> anyhow::Result<String> {
         });
     Ok(format!(
         "This server has stopped, and will not run here again. Copy\n\n    {}\n\nto the new computer. \
-         Within two days, run this there, and enter your recovery key:\n\n    dctrl-node restore {}\n\n\
+         Within two days, run this there, and enter your recovery key:\n\n    dctrl-node restore --moved {}\n\n\
          If you have lost that key, it is in {}.\n{lightning}",
         file.display(),
         file.file_name().unwrap_or_default().display(),

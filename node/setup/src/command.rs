@@ -1,10 +1,13 @@
 //! `dctrl-node setup`: the wizard as one command.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 use dctrl_settings::home::{CLIENT_SETTINGS, SettingsArg};
-use dctrl_web::server::{Address, EmailSettings, wizard::Answers};
+use dctrl_web::server::{
+    Address, EmailSettings,
+    wizard::{Answers, Installed},
+};
 
 use super::{Ports, wizard};
 
@@ -118,25 +121,29 @@ impl SetupCommand {
             Some(folder) => super::founded::install(folder, &file, ports, answers)?,
             None => super::install(&file, ports, &answers)?,
         };
-        let mut text = format!("Wrote {}.\n", file.display());
-        text += &format!(
-            "The command line reaches it with `dctrl --config {}`.\n",
-            file.with_file_name(CLIENT_SETTINGS).display()
-        );
-        if waiting_at.is_none() {
-            text += &format!(
-                "Start the server with `dctrl-node run --config {}`.\n",
-                file.display()
-            );
-        }
-        if let Some(code) = &done.join_code {
-            text += &format!("\nTell this code to the person who has invited you:\n\n    {code}\n");
-        }
-        Ok(format!(
-            "{text}\nOnly this recovery key opens the backups. Keep it somewhere else:\n\n    {}\n\nThis link signs you in, once:\n\n    {}{}\n",
-            done.recovery_key.expose(),
-            done.url,
-            done.sign_in
-        ))
+        Ok(next_steps(&file, &done, waiting_at.is_some()))
     }
+}
+
+fn next_steps(file: &Path, done: &Installed, is_waiting: bool) -> String {
+    let mut text = format!("Wrote {}.\n", file.display());
+    text += &format!(
+        "The command line reaches it with `dctrl --config {}`.\n",
+        file.with_file_name(CLIENT_SETTINGS).display()
+    );
+    if !is_waiting {
+        text += &format!(
+            "Start the server with `dctrl-node run --config {}`.\n",
+            file.display()
+        );
+    }
+    if let Some(code) = &done.join_code {
+        text += &format!("\nTell this code to the person who has invited you:\n\n    {code}\n");
+    }
+    format!(
+        "{text}\nOnly this recovery key opens the backups. Keep it somewhere else:\n\n    {}\n\nThis link signs you in, once:\n\n    {}{}\n",
+        done.recovery_key.expose(),
+        done.url,
+        done.sign_in
+    )
 }

@@ -1,6 +1,6 @@
 //! `dctrl-node setup --founded`: makes a founder's folder into a server, with backups and alerts.
 
-use std::path::Path;
+use std::{fs, path::Path};
 
 use anyhow::{Context as _, ensure};
 use dctrl_auth::Identity;
@@ -25,6 +25,10 @@ pub(crate) fn install(
         !theirs.data.exists(),
         "This node has already run in {}. Use `dctrl-node move` to take it elsewhere.",
         folder.display()
+    );
+    ensure!(
+        fs::canonicalize(folder).ok() != fs::canonicalize(home::folder_of(file)).ok(),
+        "The server needs a folder of its own. Name another with --config."
     );
     let genesis: Genesis = read_genesis(&theirs.genesis)?;
     let node = Identity::load(&theirs.key)?;
@@ -60,5 +64,7 @@ pub(crate) fn install(
     )?;
     // Two nodes must never run with one key.
     home::remove(&theirs.key)?;
+    // In this folder, `dctrl` would prefer these settings to the server's.
+    home::remove(&folder.join(home::CLIENT_SETTINGS))?;
     Ok(installed)
 }

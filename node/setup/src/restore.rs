@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result, ensure};
 use dctrl_control::read_secret;
-use dctrl_recovery::backup::{self, find::Source, key, storage::Storage};
+use dctrl_recovery::backup::{self, Mode, find::Source, key, storage::Storage};
 use dctrl_settings::home::SettingsArg;
 use dctrl_ui::t;
 use dctrl_vault::Secret;
@@ -15,7 +15,7 @@ pub(crate) fn newest(
     source: &Source,
     key: &Secret,
     settings: &Path,
-    replace: bool,
+    mode: Mode,
     may_be_older: bool,
 ) -> Result<Vec<String>> {
     let scratch = backup::scratch_folder(settings)?;
@@ -24,7 +24,7 @@ pub(crate) fn newest(
         may_be_older || !found.has_newer_key,
         t!("restore-newer-key")
     );
-    let notes = backup::restore(&found.file, settings, replace, || Ok(key.clone()))?;
+    let notes = backup::restore(&found.file, settings, mode, || Ok(key.clone()))?;
     if found.has_newer_key {
         key::doubt(&dctrl_settings::load(settings)?)?;
     }
@@ -51,6 +51,9 @@ pub struct RestoreCommand {
     /// Go back to the backup although the server's data is intact. That data is saved first.
     #[arg(long)]
     replace: bool,
+    /// The backup is from `dctrl-node move`, and has never run anywhere. No numbers are then skipped.
+    #[arg(long, conflicts_with = "replace", requires = "backups")]
+    moved: bool,
     #[command(flatten)]
     settings: SettingsArg,
 }
@@ -70,6 +73,11 @@ impl RestoreCommand {
 
     fn restore(&self) -> Result<Vec<String>> {
         let (settings, ask) = (self.settings.path(), || read_secret("Recovery key: "));
+        let mode = match (self.moved, self.replace) {
+            (true, _) => Mode::Move,
+            (_, true) => Mode::Replace,
+            _ => Mode::Repair,
+        };
         let (key, source) = match &self.backups[..] {
             [] => {
                 let config = self.settings.load().ok().context("This server has no backups of its own. Name a backup file, or the address of your storage.")?;
@@ -92,10 +100,10 @@ impl RestoreCommand {
             [folder] if folder.is_dir() && !folder.join("node.toml").exists() => {
                 (ask()?, Source::folder(folder))
             }
-            [one] => return Ok(backup::restore(one, &settings, self.replace, ask)?),
+            [one] => return Ok(backup::restore(one, &settings, mode, ask)?),
             files => (ask()?, Source::Files(files.to_vec())),
         };
-        newest(&source, &key, &settings, self.replace, true)
+        newest(&source, &key, &settings, mode, true)
     }
 
     /// Returns the text to print.

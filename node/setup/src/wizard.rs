@@ -115,7 +115,11 @@ impl Installer for Wizard {
             &source,
             stored.as_ref().unwrap_or(&key),
             &self.file,
-            self.situation == Situation::Damaged,
+            if self.situation == Situation::Damaged {
+                backup::Mode::Replace
+            } else {
+                backup::Mode::Repair
+            },
             may_be_older,
         );
         let notes = notes.map_err(|error| format!("{error:#}"))?;

@@ -1,6 +1,6 @@
 //! `dctrl-node new-key`: the node proposes its next key, and restarts with it once that is approved.
 
-use std::time::Duration;
+use std::{path::PathBuf, time::Duration};
 
 use anyhow::{Context as _, ensure};
 use dctrl_auth::Identity;
@@ -10,29 +10,29 @@ use dctrl_proto::{
     server::succession_bytes,
     v1::{NodeReincarnate, node_change::Kind},
 };
-use dctrl_recovery::{Step, new_key};
+use dctrl_recovery::{Step, keys};
 use dctrl_settings::home;
 
 use super::{NOT_YET, Operations};
 
 const POLL: Duration = Duration::from_secs(1);
+/// A node that has run for so long has heard whoever it can hear.
+const LISTENING: Duration = Duration::from_secs(10);
+/// For so long a key is tried that is not known to be approved.
+const TRIAL: Duration = Duration::from_secs(60);
 
 impl Operations {
     pub(super) fn new_key(&self, is_sure: bool) -> anyhow::Result<String> {
-        let (file, state) = (new_key(&self.config), self.gateway.store.snapshot());
+        let (file, state) = (keys::proposed(&self.config), self.gateway.store.snapshot());
         ensure!(
             query::meta(&state).rules == NEWEST,
             "This needs protocol version {NEWEST}. Upgrade all nodes first."
         );
-        let hears_nobody = (self.gateway.live)()
-            .contacts
-            .values()
-            .all(|it| !it.reachable);
-        if file.exists() && hears_nobody && query::quorum(&state) > 1 {
+        if file.exists() && self.hears_nobody(LISTENING) && query::quorum(&state) > 1 {
             let plan = "This server hears no other, so they may have approved its new key while it was \
-                        off. It will start again with that key.";
+                        off. It will start again with that key, and go back after a minute if that does not help.";
             let end = match is_sure {
-                true => self.take_new_key()?,
+                true => self.restart_with(Step::NewKey)?,
                 false => NOT_YET.to_owned(),
             };
             return Ok(format!("{plan}\n\n{end}\n"));
@@ -75,31 +75,45 @@ impl Operations {
         ))
     }
 
-    fn take_new_key(&self) -> anyhow::Result<String> {
-        Step::NewKey.write(&self.config)?;
+    fn hears_nobody(&self, after: Duration) -> bool {
+        self.started.elapsed() > after
+            && (self.gateway.live)()
+                .contacts
+                .values()
+                .all(|it| !it.reachable)
+    }
+
+    fn restart_with(&self, step: Step) -> anyhow::Result<String> {
+        step.write(&self.config)?;
         Ok(self
             .restarting(t!("operations-server-starts-again-and"))
             .text)
     }
 
-    /// Whether the block that gives the seat to the new key is final.
-    fn is_new_key_due(&self) -> bool {
-        Identity::load(&new_key(&self.config)).is_ok_and(|next| {
+    /// The step to the key that has the node's seat, if that is not the present one.
+    fn key_step(&self) -> Option<Step> {
+        let has_seat = |file: PathBuf| {
+            let key = Identity::load(&file).ok()?.public_key();
             let roster = query::roster(&self.gateway.store.snapshot());
-            roster.with_key(&next.public_key()).is_some()
-                && self.gateway.progress.borrow().final_height + 1 >= roster.since_height
+            roster.with_key(&key)?;
+            // The block that has given it the seat must be final.
+            (self.gateway.progress.borrow().final_height + 1 >= roster.since_height).then_some(())
+        };
+        let forward = has_seat(keys::proposed(&self.config)).map(|()| Step::NewKey);
+        forward.or_else(|| {
+            has_seat(keys::former(&self.config))?;
+            self.hears_nobody(TRIAL).then_some(Step::FormerKey)
         })
     }
 
-    /// Waits until a new key is approved, and restarts with it.
+    /// Waits until another key has the node's seat, and restarts with it.
     pub(super) async fn finish_new_key(&self) {
         loop {
             tokio::time::sleep(POLL).await;
-            if self.is_new_key_due() {
-                match self.take_new_key() {
-                    Ok(_) => return,
-                    Err(error) => tracing::error!("cannot go on with the new key: {error:#}"),
-                }
+            match self.key_step().map(|step| self.restart_with(step)) {
+                Some(Ok(_)) => return,
+                Some(Err(error)) => tracing::error!("cannot change the key: {error:#}"),
+                None => {}
             }
         }
     }

@@ -166,6 +166,9 @@ impl BitcoinWorkers {
             kind,
             name: genesis.name.clone(),
             low_sats: self.config.lightning.low_sats,
+            former_secret: dctrl_auth::Identity::load(&dctrl_recovery::keys::former(&self.config))
+                .ok()
+                .map(|it| it.seed()),
         };
         let started = invoice_worker::start(self.common.clone(), config);
         Ok(Some(started.map_err(dctrl_workers::StartError::from)?))

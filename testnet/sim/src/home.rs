@@ -1,8 +1,8 @@
 //! A federation on home connections, with one node that comes back and some that then fail.
 //!
-//! Checked: catching up moves at most one and a half times the backlog, and takes at most twice the
-//! time that one uplink needs for it. A node says that it is behind while it is. A lost quorum is
-//! reported exactly when a transaction would not become final.
+//! Checked: the node that catches up sends and gets at most one and a half times the backlog, and takes at
+//! most twice the time that one uplink needs for it. It says that it is behind while it is. A lost quorum
+//! or a stall is reported exactly when a transaction does not become final.
 
 use std::ops::Range;
 
@@ -13,7 +13,7 @@ use dctrl_consensus::{Ordering, Standing};
 use crate::clock;
 use crate::engine::{Seat, Setting};
 use crate::lab::{Experiment, Lab};
-use crate::network::Uplinks;
+use crate::network::{FRAMING_BYTES, Uplinks};
 use crate::prng::Prng;
 use crate::scenario::{MILLISECOND, SECOND, pick};
 
@@ -32,6 +32,9 @@ struct Homes {
     delay: u64,
     /// The seats that are off, one bit each.
     down: u32,
+    /// The node that is away at first, and the bytes that have gone to and from it.
+    late: Seat,
+    moved: u64,
 }
 
 impl Homes {
@@ -45,10 +48,14 @@ impl Experiment for Homes {
         if !self.is_up(from) || !self.is_up(to) {
             return None;
         }
-        match self.is_slow {
-            true => Some(self.uplinks.send(now, from, to, bytes)? - now + self.delay),
-            false => Some(MILLISECOND),
+        if !self.is_slow {
+            return Some(MILLISECOND);
         }
+        let left_at = self.uplinks.send(now, from, to, bytes)?;
+        if [from, to].contains(&self.late) {
+            self.moved += bytes as u64 + FRAMING_BYTES;
+        }
+        Some(left_at - now + self.delay)
     }
 }
 
@@ -100,7 +107,11 @@ impl Run {
             .finals
             .values()
             .filter(|it| it.certificate.header.epoch < summary.epoch);
-        (sealed.map(|it| it.encode().len()).sum::<usize>() + summary.event_bytes) as u64
+        // A node that reaches no quorum directly needs this epoch's blocks too, for their certificates.
+        let reaches = |it: &Seat| self.lab.experiment.uplinks.connects(self.nodes - 1, *it);
+        let signers = 1 + (0..self.nodes - 1).filter(reaches).count();
+        let copies = if 3 * signers > 2 * self.nodes { 1 } else { 2 };
+        (sealed.map(|it| it.encode().len()).sum::<usize>() + copies * summary.event_bytes) as u64
     }
 
     fn catch_up(&mut self, backlog: u64) -> Result<()> {
@@ -131,11 +142,11 @@ impl Run {
             }
             self.pass(SECOND / 4);
         }
-        let (took, moved) = (self.lab.now - began, self.lab.experiment.uplinks.carried);
+        let (took, moved) = (self.lab.now - began, self.lab.experiment.moved);
         self.pass(NOTICED);
-        let before = self.lab.experiment.uplinks.carried;
+        let before = self.lab.experiment.moved;
         self.pass(took);
-        let at_rest = self.lab.experiment.uplinks.carried - before;
+        let at_rest = self.lab.experiment.moved - before;
         let moved = moved.saturating_sub(at_rest);
         ensure!(
             2 * moved <= 3 * backlog,
@@ -156,10 +167,20 @@ impl Run {
         let (seat, before) = (up[pick(&mut self.chance, up.len())], self.height(0));
         self.submit(seat, 300);
         self.pass(NOTICED);
-        let truth = if self.height(seat) > before {
-            Standing::Working
-        } else {
-            Standing::NoQuorum
+        let truth = match self.height(seat) > before {
+            true => Standing::Working,
+            false if 3 * up.len() <= 2 * self.nodes => Standing::NoQuorum,
+            // A node that has reached no quorum directly since its start does not vote.
+            false => {
+                self.pass(3 * NOTICED);
+                let (standing, routers) =
+                    (self.standing(seat), self.lab.experiment.uplinks.routers);
+                ensure!(
+                    routers != 0 && standing == Standing::Stalled,
+                    "node {seat} is stuck, and says {standing:?}"
+                );
+                return Ok(());
+            }
         };
         let later = Vec::from_iter(up.iter().map(|seat| self.standing(*seat)));
         ensure!(
@@ -182,6 +203,8 @@ pub fn run(seed: u64, nodes: usize) -> Result<()> {
         is_slow: false,
         delay: chance.between(MILLISECOND, 100 * MILLISECOND),
         down: 1 << (nodes - 1),
+        late: nodes - 1,
+        moved: 0,
     };
     let layers = if chance.chance(500) {
         u64::MAX

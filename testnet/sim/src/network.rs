@@ -8,7 +8,7 @@ use std::rc::Rc;
 use bytes::Bytes;
 use dctrl_consensus::Message;
 
-pub(crate) use self::uplinks::Uplinks;
+pub(crate) use self::uplinks::{FRAMING_BYTES, Uplinks};
 use crate::engine::{Seat, Setting};
 use crate::marks::{Mark, Marks};
 use crate::prng::Prng;

@@ -6,17 +6,17 @@
 #![allow(dead_code, reason = "each test file uses its own part of this")]
 #![allow(unreachable_pub, reason = "a module shared by test crates")]
 
+mod serving;
 pub mod states;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 use dctrl_consensus::crypto::sha256;
-use dctrl_consensus::flow::Topic;
 use dctrl_consensus::{
     Block, BlockHeader, Certificate, ClusterId, Config, Core, Digest, Ed25519Signer, EpochStart,
-    Executed, FinalBlock, Input, Limits, Ordering, Outcome, Output, Pace, PublicKey, Recipient,
-    Record, RefusalReason, Roster, RosterMember, Scheme, Signer, Timestamp, message,
+    Executed, Input, Limits, Ordering, Outcome, Output, Pace, PublicKey, Recipient, Record,
+    RefusalReason, Roster, RosterMember, Scheme, Signer, Timestamp, message,
 };
 
 pub const MILLISECOND: u64 = 1_000_000;
@@ -304,16 +304,7 @@ impl Federation {
                     offset,
                     room,
                 } => self.serve_blocks(node, to, (index, offset, room)),
-                Output::ServeState { to, question } => {
-                    for answer in self.state_answers(node, question) {
-                        let message = message::Message::State(answer).encode();
-                        let topic = Topic::State;
-                        self.later(
-                            self.now,
-                            Item::Answer(node, Input::Answer { to, topic, message }),
-                        );
-                    }
-                }
+                Output::ServeState { to, question } => self.serve_state(node, to, question),
                 Output::Install(step) => {
                     if self.crashes(node) {
                         return self.restart(node);
@@ -377,65 +368,6 @@ impl Federation {
         let arrives_at = self.arrives_at.entry((from, to)).or_default();
         *arrives_at = (*free_at + delays * self.delay.0 + jitter).max(*arrives_at);
         *arrives_at
-    }
-
-    fn serve_blocks(
-        &mut self,
-        node: usize,
-        to: PublicKey,
-        (index, offset, room): (u64, u64, usize),
-    ) {
-        let (message, delay) = if self.trickles.contains(&node) {
-            let part = message::Blocks {
-                index,
-                offset,
-                bytes: Bytes::from_static(&[1]),
-            };
-            (message::Message::Blocks(part).encode(), 0)
-        } else if self.floods.contains(&node) {
-            let bytes = vec![7; room].into();
-            let part = message::Blocks {
-                index,
-                offset,
-                bytes,
-            };
-            (message::Message::Blocks(part).encode(), 0)
-        } else {
-            (
-                self.blocks_answer(node, index, offset, room),
-                self.blocks_delay,
-            )
-        };
-        let topic = Topic::Blocks;
-        self.later(
-            self.now + delay,
-            Item::Answer(node, Input::Answer { to, topic, message }),
-        );
-    }
-
-    fn blocks_answer(&self, node: usize, index: u64, offset: u64, room: usize) -> Bytes {
-        let seen = &self.seen[node];
-        let first = seen.finals.first_key_value().map_or(1, |(first, _)| *first);
-        let taken = seen.states.taken;
-        if index < first.max(taken + 1) {
-            return message::Message::BlocksGone(message::BlocksGone { index, first }).encode();
-        }
-        let blocks = seen.finals.range(index..).map(|(&index, certificate)| {
-            let position = usize::try_from(index - 1 - taken).unwrap();
-            let transactions = &seen.blocks[position].transactions;
-            let mut transactions: Vec<Bytes> = transactions
-                .iter()
-                .map(|transaction| transaction.bytes.clone())
-                .collect();
-            if self.forges.contains(&node) {
-                transactions[0] = Bytes::from_static(b"forged");
-            }
-            FinalBlock {
-                certificate: certificate.clone(),
-                transactions,
-            }
-        });
-        message::blocks_answer(index, offset, blocks, room)
     }
 
     fn execute(&mut self, node: usize, mut block: Block) {

@@ -116,10 +116,25 @@ fn readings(
         .iter()
         .filter(|_| asked.prove)
         .find_map(|it| prove(it).transpose());
-    let may_go_on = found.len() < limit && first_ms + KEPT_MS > query::meta(main).time_ms;
+    // The list reaches back to here.
+    let oldest = found.get(limit - 1).and_then(|(_, it)| it.reading.as_ref());
+    let from_ms = oldest.map_or(query::meta(main).time_ms.saturating_sub(KEPT_MS), |it| {
+        it.time_ms
+    });
+    let mut missing_before_ms = first_ms;
+    for (&term_ms, &next_ms) in terms.iter().zip(terms.iter().skip(1)) {
+        let height = open(term_ms)?.snapshot().height()?;
+        if query::is_anchored_between(main, &asked.chain, (term_ms, height), next_ms) {
+            missing_before_ms = next_ms;
+        }
+    }
     Ok(ReadingList {
         proof: proof.transpose()?,
-        missing_before_ms: if may_go_on { first_ms } else { 0 },
+        missing_before_ms: if missing_before_ms > from_ms {
+            missing_before_ms
+        } else {
+            0
+        },
         readings: found.into_iter().map(|(_, kept)| kept).collect(),
     })
 }

@@ -177,3 +177,24 @@ impl Federation {
         assert_eq!(query::balances(&self.state, ""), []);
     }
 }
+
+#[test]
+fn a_node_with_a_new_key_keeps_its_terms_and_ends_its_invoices() {
+    use crate::common::{Key, NODES};
+    const NEW: u8 = 99;
+    let mut federation = taking(100_000);
+    let vend = federation.sold();
+    let anew = dctrl_proto::v1::NodeReincarnate {
+        key: Key::new(SITE).public(),
+        incarnation: 2,
+        new_key: Key::new(NEW).public(),
+        ..Default::default()
+    };
+    federation.decide(
+        dctrl_proto::v1::node_change::Kind::Reincarnate(anew),
+        &NODES[..3],
+    );
+    let end = json!({"invoice_id": vend.id, "claimed": true});
+    assert_eq!(federation.says(NEW, "lightning.end", &end), "");
+    assert_eq!(federation.taker().inbound_sats, Sats(1_000_000));
+}

@@ -228,6 +228,19 @@ fn a_chain_begins_a_new_term_with_a_nodes_new_disk_and_anchors_only_that_one() {
     }
     assert!(query::anchor_from(&all.state, &next.term(), 1).is_some());
     assert!(query::anchor_from(&all.state, "hall", 1).is_none());
+    // What a node has missed that has the terms up to this block, and from that one on.
+    let (term_ms, later_ms) = (next.term_ms, next.term_ms + 1);
+    for (block, next_ms, has_gap) in [
+        ((0, 0), term_ms, false),
+        ((0, 0), later_ms, true),
+        ((term_ms, 0), later_ms, true),
+        ((term_ms, 1), later_ms, false),
+    ] {
+        assert_eq!(
+            query::is_anchored_between(&all.state, "hall", block, next_ms),
+            has_gap
+        );
+    }
 }
 
 #[test]
@@ -268,4 +281,25 @@ fn a_chain_follows_a_new_key_that_has_signed_for_itself() {
     }
     assert_eq!(hall_of(&all, NODES[0]), None);
     assert_eq!(hall_of(&all, NEW).unwrap().nodes.len(), 4);
+}
+
+#[test]
+fn chains_that_come_to_share_a_node_get_ports_of_their_own() {
+    let mut all = Federation::of(5);
+    let names = all.names();
+    for (name, node) in [("hall", &names[4]), ("yard", &names[0])] {
+        let create = json!({"name": name, "site_id": "hall", "nodes": [node], "port_offset": 6});
+        assert_eq!(all.says(OPERATOR, "chains.create", &create), "");
+    }
+    let key = all.roster().nodes[4].key().to_vec();
+    let remove = dctrl_proto::v1::NodeRemove {
+        key,
+        ..Default::default()
+    };
+    all.decide(Kind::Remove(remove), &NODES);
+    let duties = query::chains_of(&all.state, &Key::new(NODES[0]).public());
+    assert_eq!(
+        Vec::from_iter(duties.iter().map(|it| it.chain.port_offset)),
+        [7, 6]
+    );
 }

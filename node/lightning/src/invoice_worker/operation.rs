@@ -25,6 +25,7 @@ pub(super) struct Issuer {
     pub(super) backend: Box<dyn Backend>,
     /// From which the preimages of top-ups follow.
     pub(super) secret: [u8; 32],
+    pub(super) former_secret: Option<[u8; 32]>,
     pub(super) cluster: [u8; 32],
     pub(super) name: String,
 }
@@ -72,7 +73,12 @@ impl Issuer {
 
     fn preimage(&self, invoice: &LightningInvoice) -> Result<Hash, LightningError> {
         if invoice.is_top_up() {
-            return Ok(preimage(&self.secret, &self.cluster, &invoice.id));
+            let under = |secret| preimage(&secret, &self.cluster, &invoice.id);
+            let former = self
+                .former_secret
+                .map(under)
+                .filter(|it| invoice.payment_hash == payment_hash(it));
+            return Ok(former.unwrap_or_else(|| under(self.secret)));
         }
         bytes(&invoice.preimage)
     }

@@ -68,6 +68,7 @@ fn worker(
         issuer: Issuer {
             backend: Box::new(backend),
             secret: [1; 32],
+            former_secret: None,
             cluster: [2; 32],
             name: "Hall".into(),
         },

@@ -9,7 +9,6 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use dctrl_auth::Identity;
 use dctrl_control::Operation;
 use dctrl_host::clock;
 use dctrl_settings::{Config, home};
@@ -18,9 +17,10 @@ use dctrl_ui::t;
 use dctrl_workers::incidents::utc;
 
 use super::{
-    BackupError, DATA, Extent, GENESIS, GUARD, KEY, VAULT, at, key, list_files, locations, restore,
+    BackupError, DATA, Extent, GENESIS, GUARD, KEY, Mode, VAULT, at, key, list_files, locations,
+    restore,
 };
-use crate::{Step, db};
+use crate::{Step, db, keys};
 
 /// The files that have to be of the same day as the ledger, or that may be the damaged ones.
 const REPLACED: [&str; 6] = [GENESIS, KEY, GUARD, VAULT, "vault.key", "operator.key"];
@@ -59,8 +59,7 @@ pub(super) fn begin(
     if !names.iter().any(|name| name.starts_with(DATA)) {
         return Err(BackupError::AlreadyExists(in_the_way));
     }
-    let key_in = |file: &Path| Identity::load(file).ok().map(|it| it.public_key());
-    if key_in(&config.key).is_some_and(|own| Some(own) != key_in(&folder.join(KEY))) {
+    if keys::first(&config.key).is_some_and(|own| Some(own) != keys::first(&folder.join(KEY))) {
         let folder = home::folder_of(&config.key).display();
         return Err(BackupError::Refused(t!(
             "restore-other-server",
@@ -139,6 +138,6 @@ pub(crate) fn finish(config: &Config) -> anyhow::Result<()> {
         }
     }
     let names = Vec::from_iter(files.into_iter().map(|(name, _)| name));
-    restore::put_in_place(&staged, &names, &config.file, true)?;
+    restore::put_in_place(&staged, &names, &config.file, Mode::Replace)?;
     Ok(fs::remove_dir_all(staged)?)
 }

@@ -20,26 +20,41 @@ use super::{
 };
 use crate::Step;
 
+/// What the operator says about a restore.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mode {
+    /// The server may have done more after the backup. Only data that is damaged or empty is set aside.
+    Repair,
+    /// The same, but intact data is set aside too.
+    Replace,
+    /// The backup is from `dctrl-node move`, and has never run anywhere.
+    Move,
+}
+
 /// Restores a backup to the paths in the settings, or in the backup's own settings if there are
-/// none yet. Data that is damaged or empty is set aside, and with `replace` any other data too. `key`
-/// supplies the recovery key of an encrypted backup. Returns the operator's remaining steps.
+/// none yet. `key` supplies the recovery key of an encrypted backup. Returns the operator's remaining steps.
 ///
 /// # Errors
 /// If the backup is damaged, something is in its place, or the disk fails.
 pub fn restore(
     backup: &Path,
     settings: &Path,
-    replace: bool,
+    mode: Mode,
     key: impl FnOnce() -> io::Result<Secret>,
 ) -> Result<Vec<String>, BackupError> {
     let settings = std::path::absolute(settings).map_err(at(settings))?;
+    let careful = if mode == Mode::Move {
+        mode
+    } else {
+        Mode::Repair
+    };
     let install =
-        |folder: &Path, names: &[PathBuf]| match put_in_place(folder, names, &settings, false) {
+        |folder: &Path, names: &[PathBuf]| match put_in_place(folder, names, &settings, careful) {
             Err(BackupError::AlreadyExists(found)) if settings.exists() => super::in_place::begin(
                 folder,
                 names,
                 &dctrl_settings::load(&settings)?,
-                replace,
+                mode == Mode::Replace,
                 found,
             ),
             other => other,
@@ -86,12 +101,12 @@ pub(super) fn time_ms(folder: &Path, names: &[PathBuf]) -> u64 {
     1000 * times.map(|it| it.mtime().unsigned_abs()).max().unwrap_or(0)
 }
 
-/// With `keep_existing`, a file that is there already stays, even if the backup's differs.
+/// With [`Mode::Replace`], the caller has set aside what is replaced. Any other file stays, even if the backup's differs.
 pub(super) fn put_in_place(
     folder: &Path,
     names: &[PathBuf],
     settings: &Path,
-    keep_existing: bool,
+    mode: Mode,
 ) -> Result<Vec<String>, BackupError> {
     // A server that waits for its set-up starts as soon as there are settings, so they come last.
     let draft = (!settings.exists()).then(|| settings.with_extension("toml.new"));
@@ -105,12 +120,12 @@ pub(super) fn put_in_place(
             file: settings.to_owned(),
             ..dctrl_settings::load(draft.as_deref().unwrap_or(settings))?
         };
-        for (from, to) in copies(folder, names, &config, keep_existing)? {
+        for (from, to) in copies(folder, names, &config, mode == Mode::Replace)? {
             put(&from, &to, &mut written)?;
         }
         let has_data = names.iter().any(|name| name.starts_with(DATA));
         let has_moved =
-            !keep_existing && crate::moving::arrive(&config, &folder.join(MOVED)).is_some();
+            mode == Mode::Move && crate::moving::arrive(&config, &folder.join(MOVED)).is_some();
         let is_older = has_data && !has_moved;
         if is_older {
             Step::Restored.write(&config).map_err(at(&config.log.dir))?;

@@ -8,7 +8,6 @@ use std::{
     time::{Duration, UNIX_EPOCH},
 };
 
-use dctrl_auth::Identity;
 use dctrl_host::clock;
 use dctrl_settings::Config;
 
@@ -20,7 +19,7 @@ const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Name {
     pub(super) time_ms: u64,
-    /// The beginning of the node's key. Several nodes may share a folder.
+    /// The beginning of the node's first key. Several nodes may share a folder.
     node: String,
     /// The recovery key's fingerprint. Backups of earlier releases have none.
     pub(super) key: String,
@@ -29,8 +28,8 @@ pub(super) struct Name {
 }
 
 pub(super) fn node(config: &Config) -> String {
-    Identity::load(&config.key)
-        .map(|it| hex::encode(&it.public_key()[..4]))
+    crate::keys::first(&config.key)
+        .map(|it| hex::encode(&it[..4]))
         .unwrap_or_default()
 }
 

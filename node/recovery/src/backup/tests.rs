@@ -56,7 +56,7 @@ fn a_backup_is_put_where_the_settings_say_and_is_another_disk_there() {
     ));
 
     let new = home.path().join("new/node.toml");
-    restore(&folder, &new, false, || unreachable!()).unwrap();
+    restore(&folder, &new, Mode::Repair, || unreachable!()).unwrap();
     let config = dctrl_settings::load(&new).unwrap();
     assert_eq!(fs::read_to_string(&config.key).unwrap(), "secret");
     assert_ne!(Disk::new(&config.data, &config.key).recognise().unwrap(), 0);
@@ -65,7 +65,7 @@ fn a_backup_is_put_where_the_settings_say_and_is_another_disk_there() {
     drop(store);
     // Another server's files are not overwritten.
     home::save_key(&dctrl_auth::Identity::generate().unwrap(), &config.key).unwrap();
-    let again = restore(&folder, &new, false, || unreachable!())
+    let again = restore(&folder, &new, Mode::Repair, || unreachable!())
         .unwrap_err()
         .to_string();
     assert!(again.contains("papers holds another server"), "{again}");
@@ -80,17 +80,17 @@ fn a_damaged_or_unfinished_backup_is_named_and_nothing_is_written() {
     assert_eq!(made.height, None);
     let new = home.path().join("new/node.toml");
     fs::write(folder.join(GENESIS), "genesiS").unwrap();
-    let error = restore(&folder, &new, false, || unreachable!())
+    let error = restore(&folder, &new, Mode::Repair, || unreachable!())
         .unwrap_err()
         .to_string();
     assert!(error.contains("genesis.json has changed"), "{error}");
     fs::write(folder.join(SUMS), "00  data/../../elsewhere\n").unwrap();
-    let error = restore(&folder, &new, false, || unreachable!())
+    let error = restore(&folder, &new, Mode::Repair, || unreachable!())
         .unwrap_err()
         .to_string();
     assert!(error.contains("elsewhere is not in it"), "{error}");
     fs::remove_file(folder.join(SUMS)).unwrap();
-    let error = restore(&folder, &new, false, || unreachable!())
+    let error = restore(&folder, &new, Mode::Repair, || unreachable!())
         .unwrap_err()
         .to_string();
     assert!(error.contains("not finished"), "{error}");
@@ -123,7 +123,7 @@ fn an_archive_holds_every_key_and_opens_only_with_the_recovery_key() {
     assert_eq!(fs::read_dir(config.backup_folder()).unwrap().count(), 1);
 
     let new = home.path().join("new/node.toml");
-    let error = restore(&file, &new, false, || Ok("0000".into()))
+    let error = restore(&file, &new, Mode::Repair, || Ok("0000".into()))
         .unwrap_err()
         .to_string();
     assert!(error.contains("recovery key"), "{error}");
@@ -134,11 +134,14 @@ fn an_archive_holds_every_key_and_opens_only_with_the_recovery_key() {
     );
     let whole = fs::read(&file).unwrap();
     fs::write(&cut, &whole[..whole.len() - 100]).unwrap();
-    let error = restore(&cut, &new, false, || Ok(key))
+    let error = restore(&cut, &new, Mode::Repair, || Ok(key))
         .unwrap_err()
         .to_string();
     assert!(error.contains("is damaged"), "{error}");
-    let left = restore(&file, &new, false, || Ok(recovery_key(&config).unwrap())).unwrap();
+    let left = restore(&file, &new, Mode::Repair, || {
+        Ok(recovery_key(&config).unwrap())
+    })
+    .unwrap();
     assert_eq!(
         fs::read_to_string(new.with_file_name("vault.key")).unwrap(),
         "opens the vault"
@@ -172,7 +175,7 @@ fn an_older_key_is_noticed_and_the_server_asks_for_its_paper_again() {
     let found = find(&old_key).unwrap();
     assert!(found.has_newer_key && found.file == older);
 
-    let notes = restore(&older, &settings, true, || Ok(old_key)).unwrap();
+    let notes = restore(&older, &settings, Mode::Replace, || Ok(old_key)).unwrap();
     assert!(notes.concat().contains("another recovery key"), "{notes:?}");
     assert!(!key::is_on_paper(&config));
 }
@@ -186,6 +189,65 @@ fn a_restore_that_fails_leaves_nothing_that_starts() {
     );
     backup(&fill(&home.path().join("old")), &folder, true).unwrap();
     home::write(&new.with_file_name("log"), "a file where a folder belongs").unwrap();
-    restore(&folder, &new, false, || unreachable!()).unwrap_err();
+    restore(&folder, &new, Mode::Repair, || unreachable!()).unwrap_err();
     assert!(!new.exists() && !new.with_file_name("papers").join("alpha.key").exists());
+}
+
+#[test]
+fn only_a_restore_that_is_called_a_move_goes_on_as_the_same_disk() {
+    let home = tempfile::tempdir().unwrap();
+    let old = dctrl_settings::load(&fill(&home.path().join("old"))).unwrap();
+    let disk = |config: &Config| Disk::new(&config.data, &config.key).instance();
+    let is_root = std::os::unix::fs::chown(&old.data, Some(65_534), None).is_ok();
+    let drive = tempfile::tempdir().unwrap();
+    crate::moving::leave(&old, drive.path()).unwrap();
+    let owner = fs::metadata(old.data.join("CURRENT")).unwrap().uid();
+    assert!(
+        !is_root || owner == 65_534,
+        "the service could not start again"
+    );
+    let file = fs::read_dir(drive.path())
+        .unwrap()
+        .next()
+        .unwrap()
+        .unwrap()
+        .path();
+    for (mode, is_same) in [(Mode::Move, true), (Mode::Repair, false)] {
+        let new = home.path().join(format!("{mode:?}/node.toml"));
+        restore(&file, &new, mode, || Ok(recovery_key(&old).unwrap())).unwrap();
+        let new = dctrl_settings::load(&new).unwrap();
+        assert_eq!(
+            (disk(&new) == disk(&old), Step::read(&new).is_none()),
+            (is_same, is_same)
+        );
+    }
+}
+
+#[test]
+fn a_server_keeps_its_backups_and_its_former_key_when_it_takes_a_new_one() {
+    use dctrl_auth::Identity;
+    let home = tempfile::tempdir().unwrap();
+    let settings = fill(home.path());
+    let config = dctrl_settings::load(&settings).unwrap();
+    let [old, new] = [(); 2].map(|()| Identity::generate().unwrap());
+    home::save_key(&old, &config.key).unwrap();
+    let before = archive(&config, &|| true).unwrap();
+    home::save_key(&new, &crate::keys::proposed(&config)).unwrap();
+    for (step, key) in [
+        (Step::NewKey, &new),
+        (Step::FormerKey, &old),
+        (Step::NewKey, &new),
+    ] {
+        step.write(&config).unwrap();
+        crate::before_opening(&config).unwrap();
+        assert_eq!(
+            Identity::load(&config.key).unwrap().public_key(),
+            key.public_key()
+        );
+        assert_eq!(archives(&config).len(), 1);
+    }
+    restore(&before, &settings, Mode::Replace, || {
+        Ok(recovery_key(&config).unwrap())
+    })
+    .unwrap();
 }

@@ -274,7 +274,10 @@ fn the_books_keep_their_lines_through_a_restore_and_an_erasure() {
     ];
     import(&federation, &overlapping, "");
     federation.while_stopped(0, || {
-        backup::restore(&copy, &settings, true, || unreachable!("it has no key")).unwrap();
+        backup::restore(&copy, &settings, backup::Mode::Replace, || {
+            unreachable!("it has no key")
+        })
+        .unwrap();
     });
     assert_eq!(balance(&federation, "asset:bank:main"), 13_500);
     import(&federation, &overlapping, "");

@@ -405,7 +405,10 @@ fn a_restore_keeps_the_keys_the_consents_and_the_tokens_that_the_backup_has() {
     let [settings, copy] = ["node-1/node.toml", "copy"].map(|name| federation.path(name));
     backup::backup(&settings, &copy, true).unwrap();
     federation.while_stopped(0, || {
-        backup::restore(&copy, &settings, true, || unreachable!("it has no key")).unwrap();
+        backup::restore(&copy, &settings, backup::Mode::Replace, || {
+            unreachable!("it has no key")
+        })
+        .unwrap();
     });
     assert_eq!(app.rest.get("/sso/alpha/keys").json(), keys);
     assert_eq!(

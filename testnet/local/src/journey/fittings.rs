@@ -1,7 +1,5 @@
 //! What journeys fit to a federation and its machines.
 
-use std::fs;
-
 use anyhow::{Context, Result};
 
 use crate::clock::programs_at;

@@ -91,7 +91,12 @@ async fn gets_new_key(stage: &Stage, node: usize, others: &[usize]) -> Result<()
 }
 
 /// Restores a backup into a folder that has nothing but the node's settings.
-async fn comes_back_from(stage: &mut Stage, node: usize, backups: &Path) -> Result<()> {
+async fn comes_back_from(
+    stage: &mut Stage,
+    node: usize,
+    command: &str,
+    backups: &Path,
+) -> Result<()> {
     let (home, old) = (stage.node_dir(node), stage.dir().join("old"));
     stage.kill_node(node);
     drop(fs::remove_dir_all(&old));
@@ -100,7 +105,7 @@ async fn comes_back_from(stage: &mut Stage, node: usize, backups: &Path) -> Resu
     fs::copy(old.join("node.toml"), home.join("node.toml"))?;
     let key = fs::read_to_string(old.join("backup.key"))?;
     stage
-        .operate(node, &format!("restore {}", backups.display()), &key)
+        .operate(node, &format!("{command} {}", backups.display()), &key)
         .await?;
     stage.start_node(node)?;
     stage.nodes_ready().await
@@ -113,7 +118,7 @@ async fn moves(stage: &mut Stage, node: usize) -> Result<()> {
         .await?;
     // On the old computer, it ends at once.
     stage.operate(node, "run", "").await?;
-    comes_back_from(stage, node, drive.path()).await
+    comes_back_from(stage, node, "restore --moved", drive.path()).await
 }
 
 #[tokio::test]
@@ -164,7 +169,7 @@ async fn an_only_server_keeps_its_side_chain_through_a_new_key_a_move_and_a_rest
     stage.operate(0, "backup", "").await?;
     let backups = stage.dir().join("backups");
     copy_files(&stage.node_dir(0).join("backups"), &backups)?;
-    comes_back_from(&mut stage, 0, &backups).await?;
+    comes_back_from(&mut stage, 0, "restore", &backups).await?;
     stores(&stage, &sensors, 4).await?;
     has_all(&stage, 4).await?;
     stage.end().await

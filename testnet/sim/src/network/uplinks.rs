@@ -6,7 +6,7 @@ use crate::prng::Prng;
 use crate::scenario::SECOND;
 
 /// What TLS and a frame's length add to each message.
-const FRAMING_BYTES: u64 = 26;
+pub(crate) const FRAMING_BYTES: u64 = 26;
 
 /// The uplinks of all seats.
 #[derive(Debug, Clone)]
@@ -17,8 +17,6 @@ pub(crate) struct Uplinks {
     pub(crate) queue: u64,
     /// The seats behind routers, one bit each. Two of them cannot reach each other.
     pub(crate) routers: u32,
-    /// The bytes that have left so far.
-    pub(crate) carried: u64,
     free_at: Vec<u64>,
 }
 
@@ -32,7 +30,6 @@ impl Uplinks {
                 .unwrap_or(&32_000),
             queue: 10 * SECOND,
             routers: u32::try_from(routers).unwrap_or(0),
-            carried: 0,
             free_at: vec![0; seats],
         }
     }
@@ -48,7 +45,6 @@ impl Uplinks {
             return None;
         }
         let bytes = bytes as u64 + FRAMING_BYTES;
-        self.carried += bytes;
         self.free_at[from] = begins + bytes * SECOND / self.rate;
         Some(self.free_at[from])
     }

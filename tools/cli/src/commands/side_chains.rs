@@ -250,7 +250,7 @@ async fn readings(context: &mut Context, args: ReadingsArgs) -> Result<(), Failu
             });
             let missing = (list.missing_before_ms > 0).then(|| {
                 let since = time(list.missing_before_ms);
-                format!("This node has run the side chain since {since}. Ask another one for older readings.\n")
+                format!("This node lacks some readings from before {since}. Ask another one for those.\n")
             });
             table.to_string() + &lines.chain(missing).collect::<String>()
         })

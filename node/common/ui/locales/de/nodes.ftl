@@ -78,6 +78,7 @@ refusal-node-name = Dieser Name ist schon vergeben oder passt nicht zum Schlüss
 refusal-node-not-ready = Der Reserveserver hat noch nicht aufgeholt oder zuletzt nicht gemeldet, dass er bereit ist. Versuch es später noch einmal.
 refusal-protocol-version = Dafür müssen erst alle Server aktualisiert werden. Bitte einen Betreiber, die neueste Version zu installieren.
 refusal-node-pool = Gerade wartet zu viel auf Bearbeitung. Versuch es gleich noch einmal.
+refusal-node-proof = Der neue Schlüssel hat nicht unterschrieben, dass er dem Schlüssel dieses Knotens nachfolgt.
 refusal-node-proposal = Dieser Vorschlag ist nicht offen, oder derselbe wurde schon gemacht. Sieh in der Liste der Vorschläge nach.
 refusal-node-proposals = Es sind zu viele Vorschläge offen. Zieh einen zurück oder warte, bis entschieden ist.
 refusal-node-quorum = Danach würden womöglich zu wenige Knoten laufen, und der ganze Verbund stünde still. Sorge zuerst dafür, dass genug Knoten erreichbar sind.

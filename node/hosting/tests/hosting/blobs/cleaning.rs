@@ -113,11 +113,11 @@ fn too_many_pixels_are_refused_by_the_header() {
 }
 
 #[test]
-fn sixteen_bits_a_channel_count_double() {
+fn a_picture_that_is_too_large_to_unpack_whole_is_still_checked() {
     let mut png = claiming(ImageFormat::Png, 8000, 8000);
     let header = [&png[16..24], &[16, 6, 0, 0, 0]].concat();
     png[8..33].copy_from_slice(&png_chunk(b"IHDR", &header));
-    assert_eq!(rule(png), "file.pixels");
+    assert_eq!(rule(png), "file.damaged");
 }
 
 #[test]

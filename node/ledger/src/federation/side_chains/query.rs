@@ -105,3 +105,25 @@ pub fn anchor_from(state: &dyn StateRead, name: &str, height: u64) -> Option<Anc
         .pop()?;
     Some(tables::decode(&key, &value))
 }
+
+/// Whether a side chain has anchored blocks after this block of a term, and before the term of `next_ms`.
+#[must_use]
+pub fn is_anchored_between(
+    state: &dyn StateRead,
+    name: &str,
+    (term_ms, height): (u64, u64),
+    next_ms: u64,
+) -> bool {
+    let term = dctrl_proto::side::term_name(name, term_ms);
+    // Later terms sort by their time, and all of them before the first one.
+    let (later, end) = (
+        text(ANCHORS, &format!("{name}.")),
+        anchor_key(&term, u64::MAX),
+    );
+    let next = state
+        .scan(&later, (term_ms > 0).then_some(end.as_bytes()), 1)
+        .pop();
+    let bound = anchor_key(&dctrl_proto::side::term_name(name, next_ms), 0);
+    anchor_from(state, &term, height + 1).is_some()
+        || next.is_some_and(|(key, _)| key[..] < *bound.as_bytes())
+}

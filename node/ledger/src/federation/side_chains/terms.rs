@@ -37,6 +37,7 @@ fn follow(scope: &mut Scope<'_>, roster: &NodeRoster) {
         let nodes = successors(&chain, &before, roster);
         if voices(&nodes) != voices(&chain.nodes) {
             let next = SideChain {
+                port_offset: free_offset(scope, &chain, &nodes),
                 nodes,
                 anchor: None,
                 term_ms: scope.time_ms().max(chain.term_ms + 1),
@@ -67,4 +68,19 @@ fn successors(chain: &SideChain, before: &NodeRoster, roster: &NodeRoster) -> Ve
         return roster.nodes.clone();
     }
     own
+}
+
+/// The side chain's own port offset, or the next one if another side chain on these nodes has that.
+fn free_offset(scope: &Scope<'_>, chain: &SideChain, nodes: &[RosterNode]) -> u32 {
+    let neighbours = super::running(scope).filter(|other| {
+        other.name != chain.name
+            && other
+                .nodes
+                .iter()
+                .any(|it| nodes.iter().any(|own| own.seat == it.seat))
+    });
+    let taken = Vec::from_iter(neighbours.map(|it| it.port_offset));
+    (chain.port_offset..)
+        .find(|it| !taken.contains(it))
+        .unwrap_or(chain.port_offset)
 }

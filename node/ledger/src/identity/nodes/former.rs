@@ -67,6 +67,16 @@ fn has_changed_key(old: &RosterNode, next: &NodeRoster) -> bool {
     })
 }
 
+/// The new seat of the voter that had this one, if it has just given itself a new key.
+pub(crate) fn heir(state: &dyn StateRead, seat: u32) -> Option<u32> {
+    let next = nodes::present(state);
+    let before: NodeRoster = tables::read(state, &keys::roster(next.number.checked_sub(1)?))?;
+    let old = before
+        .all()
+        .find(|it| it.seat == seat && has_changed_key(it, &next))?;
+    Some(next.nodes.iter().find(|it| it.name() == old.name())?.seat)
+}
+
 /// The names of the nodes whose duties end with the next roster.
 fn dismissed<'r>(before: &'r NodeRoster, next: &NodeRoster) -> impl Iterator<Item = &'r str> {
     gone(before, next)

@@ -127,6 +127,14 @@ pub(super) fn withdraw_all(scope: &mut Scope<'_>, seat: u32) {
     }
 }
 
+/// The node has another seat now, from which it reports on the invoices that have not ended.
+pub(super) fn move_all(scope: &mut Scope<'_>, from: u32, seat: u32) {
+    let all = tables::rows::<LightningInvoice>(scope, keys::INVOICES);
+    for invoice in Vec::from_iter(all.filter(|one| one.seat == from && !one.has_ended())) {
+        save(scope, LightningInvoice { seat, ..invoice });
+    }
+}
+
 /// Its node has done with it. For goods that came out its operator owes in any case.
 pub(super) fn end(scope: &mut Scope<'_>, mut invoice: LightningInvoice, claimed: bool) {
     if invoice.state() == Claiming && invoice.is_top_up() {

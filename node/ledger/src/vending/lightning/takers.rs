@@ -1,5 +1,6 @@
 //! The nodes that take payments: on which terms, and whether one can now.
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     LightningInvoice, LightningNode, LightningTerms, MemberId, Refusal, Sats, SiteId,
 };
@@ -148,6 +149,13 @@ pub(super) fn realign(scope: &mut Scope<'_>) {
         .filter(|node| !scope.federation().has(node.seat))
         .collect();
     for node in gone {
+        if scope.has(Change::LightningFollowsKey)
+            && let Some(seat) = nodes::former::heir(scope, node.seat)
+        {
+            invoices::move_all(scope, node.seat, seat);
+            save(scope, LightningNode { seat, ..node });
+            continue;
+        }
         invoices::withdraw_all(scope, node.seat);
         save(
             scope,

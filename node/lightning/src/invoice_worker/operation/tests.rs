@@ -36,6 +36,7 @@ fn serve(state: InvoiceState, hold: Hold) -> (Option<Report>, Vec<(&'static str,
     let issuer = Issuer {
         backend: Box::new(FixedBackend(hold, operations)),
         secret: [1; 32],
+        former_secret: None,
         cluster: [2; 32],
         name: "Hall".into(),
     };
@@ -86,4 +87,24 @@ fn a_claim_is_reported_when_the_node_has_the_money_and_not_when_it_was_asked_to_
 fn without_liquidity_there_is_no_invoice() {
     let none = declined("", "No channel takes that much now.");
     assert_eq!(serve(AwaitsNode, Hold::Unpaid).0, Some(Report::Issue(none)));
+}
+
+#[test]
+fn a_top_up_from_before_a_new_key_is_claimed_with_the_former_one() {
+    let issuer = Issuer {
+        backend: Box::new(FixedBackend(HELD, channel().0)),
+        secret: [1; 32],
+        former_secret: Some([9; 32]),
+        cluster: [2; 32],
+        name: "Hall".into(),
+    };
+    for secret in [[1; 32], [9; 32]] {
+        let expected = preimage(&secret, &[2; 32], "");
+        let payment_hash = payment_hash(&expected).to_vec();
+        let invoice = LightningInvoice {
+            payment_hash,
+            ..LightningInvoice::default()
+        };
+        assert_eq!(issuer.preimage(&invoice).unwrap(), expected);
+    }
 }

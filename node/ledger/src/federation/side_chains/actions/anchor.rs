@@ -22,10 +22,12 @@ impl Action for ChainsAnchor {
 
     fn guard(&self, view: &View<'_>, _: &Caller) -> Result<Self::Plan, Refusal> {
         let chain = side_chains::find(view.state, &self.name)?;
-        let (roster, id) = (
-            consensus::roster(0, &chain.nodes),
-            consensus::cluster(&side::id(&tables::meta(view.state).cluster, &chain.term())),
-        );
+        let roster = consensus::roster(0, &chain.nodes);
+        // Protocol version 3 has first terms only, and would charge for the extra read.
+        let id = match chain.term_ms {
+            0 => consensus::cluster(&chain.id),
+            _ => consensus::cluster(&side::id(&tables::meta(view.state).cluster, &chain.term())),
+        };
         let holds = |it: &Certificate| roster.is_some_and(|roster| it.verify(&roster, &id).is_ok());
         let certificate = Certificate::decode(&self.certificate).ok().filter(holds);
         let header = certificate
