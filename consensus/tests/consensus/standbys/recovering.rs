@@ -253,6 +253,8 @@ fn one_voter_of_several_is_believed_only_by_those_who_pin_its_headers() {
         let summary = world.core(voter).summary();
         assert!(summary.stopped || !summary.member);
         world.crash(voter);
+        // Otherwise it might get an abandoned block from there, and have to start afresh once more.
+        world.separate(pinning, doubting);
         world.assert_follows(pinning, survivor, &recovery);
         assert!(!believes(&world, doubting));
         pinned.len()
