@@ -326,3 +326,35 @@ async fn ways_in(stage: &Stage) -> Result<String> {
     );
     Ok(page)
 }
+
+#[tokio::test]
+#[ignore = "starts processes; run by cargo xtask test"]
+async fn a_file_of_many_pieces_outlasts_the_node_that_took_it() -> Result<()> {
+    let mut stage = Stage::start(Options::default()).await?;
+    let text = String::from_iter((0..400_000).map(|line| format!("{line}\n")));
+    fs::write(stage.dir().join("long.txt"), &text)?;
+    stage
+        .cli()
+        .line(&format!(
+            "files put alpha long.txt --node {}",
+            stage.api_url(3)
+        ))
+        .await?;
+    stage
+        .cli()
+        .line(&format!(
+            "files get alpha long.txt --to near.txt --node {}",
+            stage.api_url(1)
+        ))
+        .await?;
+    stage.kill_node(3);
+    stage
+        .cli()
+        .line(&format!(
+            "files get alpha long.txt --to far.txt --node {}",
+            stage.api_url(0)
+        ))
+        .await?;
+    ensure!(fs::read_to_string(stage.dir().join("far.txt"))? == text);
+    stage.end().await
+}

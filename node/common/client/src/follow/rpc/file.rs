@@ -33,16 +33,9 @@ impl RpcClient {
         length: usize,
         mut goes_on: impl FnMut(usize) -> bool,
     ) -> Option<Vec<u8>> {
-        // One byte shows whether the length is right.
-        let end = self.piece(digest, length.checked_sub(1)?, 2).ok()?;
-        let (mut first, mut piece) = (Vec::new(), FIRST_BYTES as usize + 1);
-        // The previous release sends half a megabyte whatever it is asked for, so it gets one request at a time.
-        while piece > FIRST_BYTES as usize && first.len() < length {
-            let bytes = (end.len() == 1 && goes_on(length - first.len()))
-                .then(|| self.piece(digest, first.len(), FIRST_BYTES).ok())??;
-            piece = bytes.len();
-            first.extend(bytes);
-        }
+        let first = beginning(length, &mut goes_on, |offset, length| {
+            self.piece(digest, offset, length).ok()
+        })?;
         let mut links = self.links.lock().unwrap_or_else(PoisonError::into_inner);
         let (mut download, mut speed) = (Download::new(length, &first), Speed::default());
         let (began, mut offsets) = (Instant::now(), BTreeMap::new());
@@ -75,10 +68,53 @@ impl RpcClient {
     }
 }
 
+/// The first bytes of a file, if it has this length.
+fn beginning(
+    length: usize,
+    mut goes_on: impl FnMut(usize) -> bool,
+    mut piece_at: impl FnMut(usize, u32) -> Option<Vec<u8>>,
+) -> Option<Vec<u8>> {
+    // One byte shows whether the length is right.
+    piece_at(length.checked_sub(1)?, 2).filter(|end| end.len() == 1)?;
+    let (mut first, mut piece) = (Vec::new(), usize::MAX);
+    // The previous release sends half a megabyte whatever it is asked for, so it gets one request at a time.
+    while piece > FIRST_BYTES as usize && first.len() < length {
+        let bytes = goes_on(length - first.len()).then(|| piece_at(first.len(), FIRST_BYTES))??;
+        piece = bytes.len();
+        first.extend(bytes);
+    }
+    Some(first)
+}
+
 fn request(digest: &[u8], offset: usize, length: u32) -> door_request::Request {
     door_request::Request::GetPiece(GetPiece {
         digest: digest.to_vec(),
         offset: offset as u64,
         length,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_record_with_the_wrong_size_costs_one_request() {
+        let file = vec![7; 10_000];
+        // How many bytes are there after how many requests, from a node that sends pieces of this length.
+        let fetch = |stated: usize, piece: usize| {
+            let mut requests = 0;
+            let first = super::beginning(
+                stated,
+                |_| true,
+                |offset, _| {
+                    requests += 1;
+                    let rest = file.get(offset..).unwrap_or_default();
+                    Some(rest[..rest.len().min(piece)].to_vec())
+                },
+            );
+            (first.map(|it| it.len()), requests)
+        };
+        assert_eq!(fetch(10_000, 1_024), (Some(1_024), 2));
+        assert_eq!(fetch(10_000, 4_000), (Some(10_000), 4));
+        assert_eq!([fetch(9_999, 1_024), fetch(10_001, 1_024)], [(None, 1); 2]);
+    }
 }
