@@ -162,7 +162,11 @@ impl Bench {
         let club = "club set alpha --currency EUR --custodians alpha";
         dctrl_testnet::run(
             &self.federation,
-            &[club, "tab cash alice --sats 90000 --reason cash"],
+            &[
+                "decisions propose-site alpha --operator operator",
+                club,
+                "tab cash alice --sats 90000 --reason cash",
+            ],
         )
         .await?;
         let (delay_ms, tries) = (self.arguments.delay_ms, self.arguments.tries);

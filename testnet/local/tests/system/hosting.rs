@@ -331,6 +331,11 @@ async fn ways_in(stage: &Stage) -> Result<String> {
 #[ignore = "starts processes; run by cargo xtask test"]
 async fn a_file_of_many_pieces_outlasts_the_node_that_took_it() -> Result<()> {
     let mut stage = Stage::start(Options::default()).await?;
+    run(
+        &stage,
+        &["decisions propose-site alpha --operator operator"],
+    )
+    .await?;
     let text = String::from_iter((0..400_000).map(|line| format!("{line}\n")));
     fs::write(stage.dir().join("long.txt"), &text)?;
     stage

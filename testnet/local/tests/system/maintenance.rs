@@ -24,7 +24,10 @@ async fn with_side_chain(nodes: u16) -> Result<(Stage, Wire)> {
     .await?;
     run(
         &stage,
-        &["side-chains create hall --site alpha --anchor-every 1s"],
+        &[
+            "decisions propose-site alpha --operator operator",
+            "side-chains create hall --site alpha --anchor-every 1s",
+        ],
     )
     .await?;
     let sensors = Wire::lay(&stage.agent_dir().join("sensors"))?;
@@ -80,7 +83,9 @@ async fn gets_new_key(stage: &Stage, node: usize, others: &[usize]) -> Result<()
     for &other in others {
         let digest = until(STEP_LIMIT, "the proposal", async || {
             let list = stage.cli().line("nodes list").await?;
-            Ok(list["proposals"][0]["digest"].as_str().map(str::to_owned))
+            Ok(list["proposals"][0]["proposal"]["digest"]
+                .as_str()
+                .map(str::to_owned))
         });
         nodes(stage, other, &["approve", &digest.await?]).await?;
     }
@@ -213,10 +218,7 @@ async fn a_founder_ends_with_a_server_that_has_backups_and_sends_alerts() -> Res
         .prints("products set mate --name Mate --price 2EUR", "")
         .await?;
     server.prints("products list", "Mate").await?;
-    until(STEP_LIMIT, "a backup", async || {
-        Ok(fs::read_dir(server.home().join("backups"))?
-            .next()
-            .map(drop))
-    })
-    .await
+    server.run(&["backup"], "").await?.ok()?;
+    ensure!(fs::read_dir(server.home().join("backups"))?.count() == 1);
+    Ok(())
 }
