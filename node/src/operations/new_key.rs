@@ -58,6 +58,13 @@ impl Operations {
             home::save_key(&Identity::generate()?, &file)?;
         }
         let next = Identity::load(&file)?;
+        // A second proposal would split the approvals.
+        let open = query::proposals(&state).into_iter();
+        let mut open = open.filter_map(|it| it.proposal?.change?.kind);
+        if open.any(|it| matches!(it, Kind::Reincarnate(anew) if anew.new_key == next.public_key()))
+        {
+            return Ok("This is proposed already, and waits for the other operators.\n".to_owned());
+        }
         self.allow_another_key()?;
         let bytes = succession_bytes(&self.gateway.identity.cluster, own.key());
         let proposed = self.propose(Kind::Reincarnate(NodeReincarnate {

@@ -17,8 +17,10 @@ use serde_json::json;
 
 use crate::clubs::merged;
 use crate::common::certified::signed;
-use crate::common::{ALICE, Federation, Key, MACHINE, NODES, OPERATOR, OTHER_MACHINE, START_MS};
-use crate::sites::{OTTO, two_sites};
+use crate::common::{
+    ALICE, Federation, Key, MACHINE, NODES, OPERATOR, OTHER_MACHINE, START_MS, nodes,
+};
+use crate::sites::{OTTO, two_sites, two_sites_with};
 
 fn founded() -> (Federation, SideChain) {
     let mut all = two_sites();
@@ -285,18 +287,13 @@ fn a_chain_follows_a_new_key_that_has_signed_for_itself() {
 
 #[test]
 fn chains_that_come_to_share_a_node_get_ports_of_their_own() {
-    let mut all = Federation::of(5);
+    let mut all = two_sites_with(|genesis| genesis.nodes.push(nodes::row(nodes::ECHO)));
     let names = all.names();
     for (name, node) in [("hall", &names[4]), ("yard", &names[0])] {
         let create = json!({"name": name, "site_id": "hall", "nodes": [node], "port_offset": 6});
         assert_eq!(all.says(OPERATOR, "chains.create", &create), "");
     }
-    let key = all.roster().nodes[4].key().to_vec();
-    let remove = dctrl_proto::v1::NodeRemove {
-        key,
-        ..Default::default()
-    };
-    all.decide(Kind::Remove(remove), &NODES);
+    all.decide(nodes::remove(nodes::ECHO), &NODES);
     let duties = query::chains_of(&all.state, &Key::new(NODES[0]).public());
     assert_eq!(
         Vec::from_iter(duties.iter().map(|it| it.chain.port_offset)),

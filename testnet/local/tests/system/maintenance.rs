@@ -80,6 +80,14 @@ async fn gets_new_key(stage: &Stage, node: usize, others: &[usize]) -> Result<()
     let file = stage.node_dir(node).join("node.key");
     let old = fs::read(&file)?;
     stage.operate(node, "new-key --yes", "").await?;
+    if !others.is_empty() {
+        ensure!(
+            stage
+                .operate(node, "new-key --yes", "")
+                .await?
+                .contains("proposed already")
+        );
+    }
     for &other in others {
         let digest = until(STEP_LIMIT, "the proposal", async || {
             let list = stage.cli().line("nodes list").await?;
