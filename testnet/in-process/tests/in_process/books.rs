@@ -197,6 +197,22 @@ fn an_expense_has_its_own_category_and_a_receipt_that_only_staff_can_open() {
 }
 
 #[test]
+fn a_receipt_of_the_largest_size_is_accepted_and_opens() {
+    let federation = start_club();
+    federation.user("alice").cli("members apply alpha full");
+    federation
+        .operator()
+        .cli("members enrol alpha alice --plan full");
+    let pdf = PDF.to_owned() + &" ".repeat((8 << 20) - PDF.len());
+    let fields = [("What you have bought", "Solder"), ("Amount", "9")];
+    let mut alice = federation.user("alice").browser();
+    alice
+        .open("/me/expenses")
+        .upload("Send the claim", &fields, "scan.pdf", pdf.as_str());
+    assert!(alice.follow("Receipt").response().body == pdf);
+}
+
+#[test]
 fn a_member_claims_an_expense_and_the_statement_shows_that_it_is_paid() {
     let federation = start_club();
     let operator = federation.operator();
