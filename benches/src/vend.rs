@@ -163,7 +163,7 @@ pub(crate) async fn restock(federation: &Federation) -> Result<()> {
     if slot.stock > 0 {
         return Ok(());
     }
-    let added = slot.capacity.max(1).to_string();
+    let added = (slot.capacity - slot.held).max(1).to_string();
     federation
         .cli()
         .json(&[
