@@ -36,8 +36,8 @@ const ANSWER_SECONDS: u64 = 3;
 const ROOM_BYTES_MIN: usize = 16 << 10;
 /// Questions to one peer on one topic whose openings are still taken.
 const UNANSWERED_MAX: u8 = 8;
-/// How long a peer is given that has been asked, and has never sent an opening. It may be sending a whole
-/// answer instead, as the previous release does.
+/// How soon a peer is asked again that has never sent an opening. It may be sending a whole answer
+/// instead, as the previous release does.
 const FIRST_OPENING: u64 = 4 * SECOND;
 /// How often the pause for a peer that is asked in vain doubles at most.
 const DOUBLINGS_MAX: u32 = 6;
@@ -98,16 +98,6 @@ struct Peer {
     lanes: BTreeMap<Topic, Lane>,
 }
 
-impl Peer {
-    fn timeout(&self) -> u64 {
-        if self.speed.has_answered() || self.lanes.is_empty() {
-            self.speed.timeout()
-        } else {
-            FIRST_OPENING
-        }
-    }
-}
-
 /// This node's questions to its peers, and the answers that are arriving.
 #[derive(Debug, Default)]
 pub(crate) struct Flows {
@@ -131,7 +121,7 @@ impl Flows {
 
     /// How long the peer's answer may take before it counts as late.
     pub(crate) fn timeout(&self, peer: &PublicKey) -> u64 {
-        let known = self.peers.get(peer).map(Peer::timeout);
+        let known = self.peers.get(peer).map(|it| it.speed.timeout());
         known.unwrap_or_else(|| Speed::default().timeout())
     }
 
@@ -178,7 +168,12 @@ impl Flows {
                 self.lane(&peer, topic).unwrap_or(&fresh),
                 self.timeout(&peer),
             );
+            let is_known = self
+                .peers
+                .get(&peer)
+                .is_some_and(|it| it.speed.has_answered());
             let pause = match lane.in_vain.checked_sub(1) {
+                Some(_) if !is_known => FIRST_OPENING,
                 Some(doublings) => {
                     (timeout << doublings.min(DOUBLINGS_MAX)).min(longest.max(timeout))
                 }

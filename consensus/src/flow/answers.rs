@@ -32,13 +32,15 @@ pub(crate) struct Answers {
 
 impl Answers {
     pub(crate) fn wish(&mut self, peer: PublicKey, topic: Topic, wish: Wish, now: Timestamp) {
-        let served = Served {
+        // The kept answer stays, because the wish may have been overtaken by its question.
+        let fresh = Served {
             wish,
             used_at: now,
             answer: None,
             pulled: 0,
         };
-        self.served.insert((peer, topic), served);
+        let served = self.served.entry((peer, topic)).or_insert(fresh);
+        (served.wish, served.used_at) = (wish, now);
     }
 
     /// Bytes of events or blocks for the peer's next answer.

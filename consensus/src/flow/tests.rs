@@ -135,3 +135,14 @@ fn a_download_goes_on_while_time_stands_still() {
     }
     assert_eq!(download.left(), 0);
 }
+
+#[test]
+fn a_wish_that_comes_after_its_question_does_not_end_the_answer() {
+    let (mut answers, now) = (Answers::default(), Timestamp(0));
+    let wish = Flows::default().ask(HONEST, ABOUT, now, &LIMITS);
+    answers.wish(HONEST, ABOUT.0, wish, now);
+    answers.open(HONEST, ABOUT.0, &vec![1; 100_000].into(), &LIMITS);
+    answers.wish(HONEST, ABOUT.0, wish, now);
+    let piece = answers.pull((HONEST, ABOUT.0), (1, 0, 9), now, &LIMITS);
+    assert!(matches!(piece, Transfer::Piece { bytes, .. } if bytes.len() == 9));
+}
