@@ -207,7 +207,8 @@ impl World {
             if self.own_events() == before {
                 return;
             }
-            // A liar may have let something be known only now.
+            // A liar may have let something be known only now, even in the last millisecond.
+            self.run_until(self.now + SECOND);
             if self.order.len() == blocks {
                 break;
             }
