@@ -352,6 +352,18 @@ fn move_node(config: &Config, folder: Option<PathBuf>) -> anyhow::Result<String>
     folder.map_or_else(|| moving::undo(config), |it| moving::leave(config, &it))
 }
 
+/// Waits for as long as the node has moved. Ending instead would also end a container, and with it the
+/// command that writes the last backup.
+async fn wait_for_undo(config: &Config) {
+    let has_moved = || matches!(Step::read(config), Some(Step::Moved { .. }));
+    if has_moved() {
+        tracing::warn!("{}", moving::MOVED);
+    }
+    while has_moved() {
+        tokio::time::sleep(std::time::Duration::from_secs(1)).await;
+    }
+}
+
 /// Runs a node. A new server shows the set-up wizard first.
 async fn run_node(config: &SettingsArg, ports: dctrl_setup::Ports) -> anyhow::Result<()> {
     dctrl_node::memory::trim_after_large_jobs();
@@ -359,10 +371,10 @@ async fn run_node(config: &SettingsArg, ports: dctrl_setup::Ports) -> anyhow::Re
         return Ok(());
     }
     let config = config.load()?;
-    if matches!(Step::read(&config), Some(Step::Moved { .. })) {
-        // This is no failure, so that a service manager leaves the node stopped.
-        tracing::warn!("{}", moving::MOVED);
-        return Ok(());
+    tokio::select! {
+        biased;
+        () = wait_for_undo(&config) => {}
+        () = shutdown() => return Ok(()),
     }
     CrashReport::in_folder(&config.log.dir).watch();
     if damage::was_found(&config) && !dctrl_setup::rescue(&config, shutdown()).await? {

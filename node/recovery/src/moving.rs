@@ -82,7 +82,7 @@ pub fn undo(config: &Config) -> anyhow::Result<String> {
         "This server has not moved."
     );
     Step::NewDisk.write(config)?;
-    Ok("Start this server again, and make sure that it no longer runs on the other computer. If it is \
+    Ok("This server runs here again. Make sure that it no longer runs on the other computer. If it is \
         the only voter, run `dctrl-node take-over` afterwards.\n"
         .to_owned())
 }

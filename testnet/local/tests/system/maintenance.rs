@@ -129,8 +129,11 @@ async fn moves(stage: &mut Stage, node: usize) -> Result<()> {
     stage
         .operate(node, &format!("move {}", drive.path().display()), "")
         .await?;
-    // On the old computer, it ends at once.
-    stage.operate(node, "run", "").await?;
+    ensure!(
+        stage.client_of(node).status().await.is_err(),
+        "it still works on the old computer"
+    );
+    stage.node(node).context("no process")?.must_live()?;
     comes_back_from(stage, node, "restore --moved", drive.path()).await
 }
 
@@ -185,6 +188,17 @@ async fn an_only_server_keeps_its_side_chain_through_a_new_key_a_move_and_a_rest
     comes_back_from(&mut stage, 0, "restore", &backups).await?;
     stores(&stage, &sensors, 4).await?;
     has_all(&stage, 4).await?;
+
+    stage
+        .operate(0, &format!("move {}", backups.display()), "")
+        .await?;
+    stage.operate(0, "move --undo", "").await?;
+    until(STEP_LIMIT, "the takeover", async || {
+        stage.operate(0, "take-over --yes", "").await.map(Some)
+    })
+    .await?;
+    stage.nodes_ready().await?;
+    stores(&stage, &sensors, 5).await?;
     stage.end().await
 }
 
