@@ -4,6 +4,7 @@
 //! ([`recording`]) and how the ledger applies a block ([`workload`]). Everything else is measured
 //! with real processes by `dctrl-bench`, which has a module for each of its commands.
 
+mod buyer;
 pub mod consensus;
 pub mod crowd;
 pub mod idle;

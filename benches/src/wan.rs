@@ -13,11 +13,12 @@ use std::{
 
 use anyhow::{Context, Result};
 use clap::Args;
-use dctrl_testnet::{Federation, Options, Programs, Random, SLOT_SATS, Story, now_ms, until};
+use dctrl_testnet::{Federation, Options, Programs, Random, Story, now_ms, until};
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
 use self::router::{Line, Router};
+use crate::buyer::Buyer;
 use crate::vend::{self, distribution::Distribution};
 
 const NODES: u16 = 4;
@@ -227,15 +228,13 @@ impl Bench {
         }))
     }
 
-    /// From starting `dctrl sale buy` until the pin is high, in milliseconds.
+    /// From signing a purchase until the pin is high, in milliseconds.
     async fn purchase(&self) -> Result<u64> {
         vend::restock(&self.federation).await?;
         sleep(REST).await;
-        let (trace, cli) = (self.federation.trace(), self.federation.cli());
+        let (trace, buyer) = (self.federation.trace(), Buyer::of(&self.federation)?);
         let (before, began_ms) = (trace.pulses()?.len(), now_ms());
-        let buy =
-            format!("--key keys/alice.key sale buy --machine m1 --slot {SLOT_SATS} --tab alice");
-        cli.line(&buy).await?;
+        buyer.order(&self.federation).await?;
         let pulse = async || Ok(trace.pulses()?.get(before).map(|it| it.after_ms(began_ms)));
         until(LIMIT, "the pulse", pulse).await
     }

@@ -8,14 +8,13 @@ use std::{
 };
 
 use anyhow::{Context, Result, ensure};
-use dctrl_auth::{Identity, fresh_request_id};
-use dctrl_proto::genesis::cluster_id;
-use dctrl_proto::v1::{GetMembershipRequest, Stage, SubmitRequest, VendQuote, VendState};
-use dctrl_testnet::{Federation, MACHINE, Options, Programs, SLOT_SATS, now_ms, until};
+use dctrl_auth::Identity;
+use dctrl_proto::v1::{GetMembershipRequest, VendState};
+use dctrl_testnet::{Federation, Options, Programs, now_ms, until};
 use tokio::{process::Command, task::spawn_blocking};
 
 use super::{Size, history, pages::Browser, verdict::Times};
-use crate::import;
+use crate::{buyer::Buyer, import};
 
 /// The fewest purchases that are timed beside a job. A short job is repeated meanwhile.
 const PURCHASES_MIN: usize = 15;
@@ -25,8 +24,7 @@ const NO_SPACING: (&str, &str) = ("DCTRL_AGENT__SPACING_MS", "0");
 pub(super) struct Club {
     pub(super) federation: Federation,
     size: Size,
-    cluster: [u8; 32],
-    buyer: Identity,
+    buyer: Buyer,
     pub(super) operator: Browser,
     pub(super) member: Browser,
 }
@@ -80,19 +78,14 @@ impl Club {
     }
 
     fn of(federation: Federation, size: Size) -> Result<Self> {
-        let dir = federation.dir();
-        let key = |name: &str| Identity::load(&dir.join(format!("keys/{name}.key")));
-        let (buyer, operator) = (key("alice")?, key("operator")?);
-        let cluster = cluster_id(&serde_json::from_slice(&fs::read(
-            dir.join("genesis.json"),
-        )?)?);
-        let browser = |user| Browser::new(&federation.pages_url(0), user, cluster);
+        let buyer = Buyer::of(&federation)?;
+        let operator = Identity::load(&federation.dir().join("keys/operator.key"))?;
+        let browser = |user| Browser::new(&federation.pages_url(0), user, buyer.cluster);
         Ok(Self {
             operator: browser(operator),
             member: browser(history::member_key(0)),
             federation,
             size,
-            cluster,
             buyer,
         })
     }
@@ -131,47 +124,17 @@ impl Club {
         let begun = Instant::now();
         self.federation.start_node(0)?;
         until(JOB_LIMIT, "a purchase", async || {
-            self.order().await.map(Some)
+            self.buyer.order(&self.federation).await.map(Some)
         })
         .await?;
         Ok(begun.elapsed())
-    }
-
-    /// Buys from a tab. Returns the vend's id, and how long it took until the order was final.
-    async fn order(&self) -> Result<(String, Duration)> {
-        let quote = VendQuote {
-            machine_id: MACHINE.into(),
-            slot: SLOT_SATS.into(),
-            member_id: "alice".into(),
-            from_tab: true,
-            ..VendQuote::default()
-        };
-        let request = SubmitRequest {
-            action: Some(self.buyer.sign_action(
-                &self.cluster,
-                fresh_request_id(),
-                now_ms() + 60_000,
-                &quote,
-            )),
-            wait_for: Stage::Final.into(),
-            ..SubmitRequest::default()
-        };
-        let begun = Instant::now();
-        let reply = self.federation.client()?.grpc().submit(request).await?;
-        let (took, receipt) = (
-            begun.elapsed(),
-            reply.into_inner().receipt.context("no receipt")?,
-        );
-        receipt
-            .refusal
-            .map_or(Ok((receipt.subject, took)), |refusal| Err(refusal.into()))
     }
 
     /// Times purchases, one after the other, until there are enough and `has_ended` is set.
     async fn buy(&self, count: &Cell<usize>, has_ended: &Cell<bool>) -> Result<Times> {
         let (client, mut times) = (self.federation.client()?, Times::default());
         while !has_ended.get() {
-            let (id, took) = self.order().await?;
+            let (id, took) = self.buyer.order(&self.federation).await?;
             times.0.push(took);
             count.set(times.0.len());
             until(JOB_LIMIT, "the can", async || {

@@ -15,7 +15,8 @@ use dctrl_settings::home;
 
 use super::{NOT_YET, Operations};
 
-const POLL: Duration = Duration::from_secs(1);
+/// The shortest time between two looks at the roster.
+const PAUSE: Duration = Duration::from_secs(1);
 /// A node that has run for so long has heard whoever it can hear.
 const LISTENING: Duration = Duration::from_secs(10);
 /// For so long a key is tried that is not known to be approved.
@@ -115,13 +116,16 @@ impl Operations {
 
     /// Waits until another key has the node's seat, and restarts with it.
     pub(super) async fn finish_new_key(&self) {
+        let mut progress = self.gateway.progress.clone();
         loop {
-            tokio::time::sleep(POLL).await;
+            tokio::time::sleep(PAUSE).await;
             match self.key_step().map(|step| self.restart_with(step)) {
                 Some(Ok(_)) => return,
                 Some(Err(error)) => tracing::error!("cannot change the key: {error:#}"),
                 None => {}
             }
+            // An idle node is rarely woken for this.
+            drop(tokio::time::timeout(TRIAL / 4, progress.changed()).await);
         }
     }
 }
