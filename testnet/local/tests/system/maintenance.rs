@@ -1,13 +1,16 @@
 //! Routine maintenance: founding, a new key, another computer, a copy that has run. Each takes one command,
 //! and side chains go on through all of it.
 
-use std::{fs, path::Path, sync::mpsc};
+use std::{fs, path::Path, sync::mpsc, time::Duration};
 
 use anyhow::{Context, Result, ensure};
 use dctrl_testnet::{
     Cli, Options, Programs, Wire, free_ports, mail_sink, prints, refit, run, server::Server, until,
 };
-use tokio::net::TcpListener;
+use tokio::{
+    net::TcpListener,
+    time::{sleep, timeout},
+};
 
 use crate::{
     copies::copy_files,
@@ -41,10 +44,24 @@ async fn with_side_chain(nodes: u16) -> Result<(Stage, Wire)> {
     Ok((stage, sensors))
 }
 
+/// An agent that restarts loses what it has buffered, and a term may end before its last anchor. So the
+/// sensor goes back and forth until its value is proven.
 async fn stores(stage: &Stage, sensors: &Wire, value: u32) -> Result<()> {
-    sensors.say(&format!("fridge {value}"))?;
     let proven = format!("proven: fridge was {value} ");
-    prints(stage, "side-chains readings hall m1 --prove", &proven).await
+    until(STEP_LIMIT, &proven, async || {
+        sensors.say(&format!("fridge {value}"))?;
+        let shown = prints(stage, "side-chains readings hall m1 --prove", &proven);
+        let shown = timeout(Duration::from_secs(10), shown)
+            .await
+            .ok()
+            .transpose()?;
+        if shown.is_none() {
+            sensors.say("fridge 0")?;
+            sleep(Duration::from_secs(2)).await;
+        }
+        Ok(shown)
+    })
+    .await
 }
 
 /// The side chain has the values from 1 to `last`.
@@ -162,6 +179,8 @@ async fn a_side_chain_goes_on_through_a_new_key_a_move_and_a_copy() -> Result<()
     stage.start_node(1)?;
     has_incidents(&stage, 1, &["copy"]).await?;
     stage.operate(1, "reclaim --yes", "").await?;
+    // A seat changes its disk at most once a minute.
+    sleep(Duration::from_secs(45)).await;
     has_roster(&stage, rosters + 1, 4).await?;
     has_incidents(&stage, 1, &[]).await?;
 
