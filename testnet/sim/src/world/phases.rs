@@ -200,9 +200,10 @@ impl World {
             return;
         }
         for _ in 0..QUIET_TRIES {
+            let blocks = self.order.len();
             // What was under way may still arrive and be answered.
             self.run_until(self.now + 4 * SECOND);
-            let (before, blocks) = (self.own_events(), self.order.len());
+            let before = self.own_events();
             self.run_until(self.now + 6 * SECOND);
             if self.own_events() == before {
                 return;
