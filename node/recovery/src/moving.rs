@@ -82,8 +82,8 @@ pub fn undo(config: &Config) -> anyhow::Result<String> {
         "This server has not moved."
     );
     Step::NewDisk.write(config)?;
-    Ok("This server runs here again. Make sure that it no longer runs on the other computer. If it is \
-        the only voter, run `dctrl-node take-over` afterwards.\n"
+    Ok("This server may run here again, so start it if it is stopped. Make sure that it no longer runs \
+        on the other computer. If it is the only voter, run `dctrl-node take-over` afterwards.\n"
         .to_owned())
 }
 
