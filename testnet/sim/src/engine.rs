@@ -12,11 +12,13 @@ use dctrl_consensus::{
     Block, BlockHeader, Certificate, Core, Digest, EpochStart, Executed, Input, Install,
     InstallProgress, Limits, Outcome, Output, Recipient, Record, RestoreError, Summary, Timestamp,
 };
+use dctrl_pipeline::Application as _;
 
 pub(crate) use crate::people::{Seat, index};
 pub(crate) use crate::setting::{Crafted, Setting};
 
 use crate::people::People;
+use crate::toy::Toy;
 
 /// The inputs of a core.
 #[derive(Debug)]
@@ -88,7 +90,9 @@ impl Engine {
         Self::of(core, setting, seat)
     }
 
-    fn of(core: Core, setting: &Setting, seat: Seat) -> Self {
+    fn of(mut core: Core, setting: &Setting, seat: Seat) -> Self {
+        // Otherwise it would refuse every event of the honest nodes, and a liar could only lie blindly.
+        core.set_digest_kind(Toy::DIGEST_KIND);
         let people = setting.people.clone();
         let members = people.seats_of(&core.epoch().roster);
         Self {

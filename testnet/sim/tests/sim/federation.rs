@@ -52,6 +52,19 @@ fn federations_of_other_sizes_agree_too() {
 }
 
 #[test]
+fn more_liars_than_may_fail_split_the_order_and_are_found_out() {
+    let splits = |seed| {
+        campaign(seed, 1, &[4], 1)
+            .marks()
+            .count(Mark::SplitDetected)
+    };
+    assert!(
+        [129, 301, 359].map(splits).contains(&1),
+        "the liars no longer follow what honest nodes do"
+    );
+}
+
+#[test]
 fn the_same_seed_happens_the_same_way_twice() {
     for seed in 0..4 {
         assert_eq!(
