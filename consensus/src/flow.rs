@@ -36,9 +36,9 @@ const ANSWER_SECONDS: u64 = 3;
 const ROOM_BYTES_MIN: usize = 16 << 10;
 /// Questions to one peer on one topic whose openings are still taken.
 const UNANSWERED_MAX: u8 = 8;
-/// How soon a peer is asked again that has never sent an opening. It may be sending a whole answer
-/// instead, as the previous release does.
-const FIRST_OPENING: u64 = 4 * SECOND;
+/// The time for the answer of a peer that sends no pieces, like those of the previous release. Nothing shows
+/// that such an answer is on its way until all of it has arrived.
+const WHOLE_ANSWER: u64 = 4 * SECOND;
 /// How often the pause for a peer that is asked in vain doubles at most.
 const DOUBLINGS_MAX: u32 = 6;
 
@@ -94,6 +94,7 @@ struct Arriving {
 
 #[derive(Debug, Default)]
 struct Peer {
+    sends_pieces: bool,
     speed: Speed,
     lanes: BTreeMap<Topic, Lane>,
 }
@@ -117,6 +118,11 @@ impl Flows {
         self.peers
             .values()
             .filter_map(move |it| it.lanes.get(&topic))
+    }
+
+    /// The peer has sent a kind of message that came with pieces.
+    pub(crate) fn sends_pieces(&mut self, peer: PublicKey) {
+        self.peers.entry(peer).or_default().sends_pieces = true;
     }
 
     /// How long the peer's answer may take before it counts as late.
@@ -168,12 +174,9 @@ impl Flows {
                 self.lane(&peer, topic).unwrap_or(&fresh),
                 self.timeout(&peer),
             );
-            let is_known = self
-                .peers
-                .get(&peer)
-                .is_some_and(|it| it.speed.has_answered());
+            let sends_pieces = self.peers.get(&peer).is_some_and(|it| it.sends_pieces);
             let pause = match lane.in_vain.checked_sub(1) {
-                Some(_) if !is_known => FIRST_OPENING,
+                Some(_) if !sends_pieces => WHOLE_ANSWER,
                 Some(doublings) => {
                     (timeout << doublings.min(DOUBLINGS_MAX)).min(longest.max(timeout))
                 }
@@ -185,13 +188,18 @@ impl Flows {
                 .peers
                 .values()
                 .filter(|it| !has_turn || 2 * it.speed.rate() >= rate);
-            let awaited = matter
-                .filter_map(|it| it.lanes.get(&topic))
-                .filter(|other| {
-                    other.worth.is_none() && other.in_vain <= lane.in_vain.saturating_add(1)
-                });
             let wait = timeout << (2 * rivals).min(8);
-            let others_at = awaited.filter_map(|other| other.late_at(wait)).max();
+            let late_at = |other: &Peer| {
+                let awaited = other.lanes.get(&topic).filter(|it| {
+                    it.worth.is_none() && it.in_vain <= lane.in_vain.saturating_add(1)
+                })?;
+                awaited.late_at(if sends_pieces || other.sends_pieces {
+                    wait
+                } else {
+                    WHOLE_ANSWER
+                })
+            };
+            let others_at = matter.filter_map(late_at).max();
             let at = others_at.max(lane.asked_at.map(|at| at.after(pause)));
             let at = at.map_or(now, |at| at.max(now));
             (
@@ -214,7 +222,7 @@ impl Flows {
         now: Timestamp,
         limits: &Limits,
     ) -> Wish {
-        let Peer { speed, lanes } = self.peers.entry(peer).or_default();
+        let Peer { speed, lanes, .. } = self.peers.entry(peer).or_default();
         let lane = lanes.entry(topic).or_default();
         let room = usize::try_from(speed.rate() * ANSWER_SECONDS).unwrap_or(usize::MAX);
         lane.room = room.max(ROOM_BYTES_MIN).min(limits.message_room());
@@ -241,7 +249,7 @@ impl Flows {
         now: Timestamp,
         limits: &Limits,
     ) -> Option<Bytes> {
-        let Peer { speed, lanes } = self.peers.get_mut(from)?;
+        let Peer { speed, lanes, .. } = self.peers.get_mut(from)?;
         let lane = lanes.get_mut(&topic)?;
         match transfer {
             Transfer::Opening {
@@ -346,7 +354,7 @@ impl Flows {
         mut send: impl FnMut(PublicKey, Topic, Transfer),
     ) -> Option<Timestamp> {
         let (leaders, mut next) = (self.leaders(), None::<Timestamp>);
-        for (key, Peer { speed, lanes }) in &mut self.peers {
+        for (key, Peer { speed, lanes, .. }) in &mut self.peers {
             for (topic, lane) in lanes {
                 let Some(arriving) = &mut lane.arriving else {
                     continue;

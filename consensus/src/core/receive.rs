@@ -15,6 +15,9 @@ impl Core {
         if peer == self.key {
             return;
         }
+        if matches!(message.0, Message::Transfer(..) | Message::Heard(_)) {
+            self.flows.sends_pieces(peer);
+        }
         match message.0 {
             Message::BlockRequest(request) => return self.serve_blocks(peer, request),
             Message::StateRequest(question) => {

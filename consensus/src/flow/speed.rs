@@ -67,10 +67,6 @@ impl Speed {
         self.calm.is_some() || self.bytes >= MEASURED_BYTES
     }
 
-    pub(super) fn has_answered(&self) -> bool {
-        self.trip > 0
-    }
-
     /// How long an answer is waited for before it counts as late.
     pub(crate) fn timeout(&self) -> u64 {
         (self.trip + self.trip / 2 + 4 * self.deviation).clamp(TIMEOUT_MIN, TIMEOUT_MAX)

@@ -12,6 +12,7 @@ fn asked(
     peers: &[PublicKey],
     during: std::ops::Range<u64>,
 ) -> Vec<(u64, PublicKey)> {
+    peers.iter().for_each(|peer| flows.sends_pieces(*peer));
     let ask = |ms| {
         let now = Timestamp(ms * MILLISECOND);
         let (peer, at) = flows.turn(ABOUT.0, peers.iter().copied(), SECOND, now)?;

@@ -134,8 +134,8 @@ fn nodes_of_the_previous_release_still_help_a_node_to_catch_up() {
         federation.old.extend(0..LATE);
         slow_down(&mut federation, MEGABIT, 20);
         let (moved, _) = catch_up(&mut federation, backlog, MEGABIT);
-        // Each of the three sends its first answer whole, with events and with blocks.
-        assert!(moved <= 700, "{missed:?}: {moved}%");
+        // Nothing shows that events are on their way, so their blocks are fetched too.
+        assert!(moved <= 210, "{missed:?}: {moved}%");
         assert_eq!(federation.seen[LATE].state, federation.seen[0].state);
     }
 }

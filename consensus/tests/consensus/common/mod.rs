@@ -216,8 +216,9 @@ impl Federation {
             self.now = entry.key().0;
             let item = entry.remove();
             match item {
-                Item::Message(_, to, bytes)
-                    if self.old.contains(&to) && message::travels_alone(&bytes) => {}
+                Item::Message(from, to, bytes)
+                    if (self.old.contains(&from) || self.old.contains(&to))
+                        && message::travels_alone(&bytes) => {}
                 Item::Answer(node, answer) => self.step(node, answer),
                 Item::Message(from, to, bytes) if !self.down.contains(&to) => {
                     let message = message::decode(&bytes, &self.config.limits).unwrap();
