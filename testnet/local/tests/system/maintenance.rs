@@ -7,10 +7,7 @@ use anyhow::{Context, Result, ensure};
 use dctrl_testnet::{
     Cli, Options, Programs, Wire, free_ports, mail_sink, prints, refit, run, server::Server, until,
 };
-use tokio::{
-    net::TcpListener,
-    time::{sleep, timeout},
-};
+use tokio::{net::TcpListener, time::sleep};
 
 use crate::{
     copies::copy_files,
@@ -44,22 +41,18 @@ async fn with_side_chain(nodes: u16) -> Result<(Stage, Wire)> {
     Ok((stage, sensors))
 }
 
-/// An agent that restarts loses what it has buffered, and a term may end before its last anchor. So the
-/// sensor goes back and forth until its value is proven.
 async fn stores(stage: &Stage, sensors: &Wire, value: u32) -> Result<()> {
+    sensors.say(&format!("fridge {value}"))?;
     let proven = format!("proven: fridge was {value} ");
-    until(STEP_LIMIT, &proven, async || {
-        sensors.say(&format!("fridge {value}"))?;
-        let shown = prints(stage, "side-chains readings hall m1 --prove", &proven);
-        let shown = timeout(Duration::from_secs(10), shown)
-            .await
-            .ok()
-            .transpose()?;
-        if shown.is_none() {
-            sensors.say("fridge 0")?;
-            sleep(Duration::from_secs(2)).await;
-        }
-        Ok(shown)
+    prints(stage, "side-chains readings hall m1 --prove", &proven).await
+}
+
+/// The agent starts again after each recovery, without what it has buffered.
+async fn agent_is_back(stage: &Stage, recoveries: usize) -> Result<()> {
+    until(STEP_LIMIT, "the agent to start again", async || {
+        let log = fs::read_to_string(stage.dir().join("agent.log"))?;
+        let since = log.split("the federation was recovered").nth(recoveries);
+        Ok(since.filter(|it| it.contains("the agent runs")).map(drop))
     })
     .await
 }
@@ -115,7 +108,9 @@ async fn gets_new_key(stage: &Stage, node: usize, others: &[usize]) -> Result<()
         nodes(stage, other, &["approve", &digest.await?]).await?;
     }
     until(STEP_LIMIT, "the new key", async || {
-        Ok((fs::read(&file)? != old).then_some(()))
+        // What the old term still stores could not be proven.
+        let terms = fs::read_dir(stage.node_dir(0).join("data/chains"))?.count();
+        Ok((fs::read(&file)? != old && terms == 2).then_some(()))
     })
     .await
 }
@@ -205,6 +200,7 @@ async fn an_only_server_keeps_its_side_chain_through_a_new_key_a_move_and_a_rest
     let backups = stage.dir().join("backups");
     copy_files(&stage.node_dir(0).join("backups"), &backups)?;
     comes_back_from(&mut stage, 0, "restore", &backups).await?;
+    agent_is_back(&stage, 1).await?;
     stores(&stage, &sensors, 4).await?;
     has_all(&stage, 4).await?;
 
@@ -216,7 +212,7 @@ async fn an_only_server_keeps_its_side_chain_through_a_new_key_a_move_and_a_rest
         stage.operate(0, "take-over --yes", "").await.map(Some)
     })
     .await?;
-    stage.nodes_ready().await?;
+    agent_is_back(&stage, 2).await?;
     stores(&stage, &sensors, 5).await?;
     stage.end().await
 }
