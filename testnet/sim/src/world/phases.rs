@@ -200,7 +200,7 @@ impl World {
             return;
         }
         for _ in 0..QUIET_TRIES {
-            let blocks = self.order.len();
+            let known = self.blocks_and_forks();
             // What was under way may still arrive and be answered.
             self.run_until(self.now + 4 * SECOND);
             let before = self.own_events();
@@ -210,11 +210,17 @@ impl World {
             }
             // A liar may have let something be known only now, even in the last millisecond.
             self.run_until(self.now + SECOND);
-            if self.order.len() == blocks {
+            if self.blocks_and_forks() == known {
                 break;
             }
         }
         self.violation("an idle federation makes events".to_owned());
+    }
+
+    /// A new block is a reason for events. So is a proven fork, after which a node may complete its layer.
+    fn blocks_and_forks(&self) -> (u64, usize) {
+        let summaries = self.sound().filter_map(|seat| self.summary(seat));
+        (self.order.len(), summaries.map(|it| it.forked.len()).sum())
     }
 
     pub(super) fn run_until(&mut self, end: u64) {
