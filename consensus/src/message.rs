@@ -171,13 +171,29 @@ pub enum VerifyError {
 
 /// A message whose signatures were checked, or are taken as checked.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct VerifiedMessage(pub(crate) Message);
+pub struct VerifiedMessage {
+    pub(crate) message: Message,
+    /// The number of the roster whose keys were used; `None` if the signatures are taken as checked.
+    pub(crate) roster: Option<u64>,
+}
 
 impl VerifiedMessage {
     /// What was checked.
     #[must_use]
     pub fn message(&self) -> &Message {
-        &self.0
+        &self.message
+    }
+
+    /// The message, if it holds in this epoch. It names nodes by position, so it is checked again if the
+    /// roster has changed meanwhile. Otherwise one node's signature could pass for another's.
+    pub(crate) fn in_epoch(self, scheme: Scheme, epoch: &EpochStart) -> Option<Message> {
+        if self
+            .roster
+            .is_none_or(|number| number == epoch.roster.number)
+        {
+            return Some(self.message);
+        }
+        Some(self.message.verify_by(scheme, epoch).ok()?.message)
     }
 }
 
@@ -255,7 +271,10 @@ impl Message {
             | Self::Recovery(_) => {}
         }
         self.check_nodes(epoch)?;
-        Ok(VerifiedMessage(self))
+        Ok(VerifiedMessage {
+            message: self,
+            roster: Some(epoch.roster.number),
+        })
     }
 
     pub(crate) fn check_nodes(&self, epoch: &EpochStart) -> Result<(), VerifyError> {
@@ -292,7 +311,10 @@ impl Message {
     /// core still refuses what does not fit its roster.
     #[must_use]
     pub fn assume_verified(self) -> VerifiedMessage {
-        VerifiedMessage(self)
+        VerifiedMessage {
+            message: self,
+            roster: None,
+        }
     }
 }
 

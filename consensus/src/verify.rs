@@ -188,7 +188,10 @@ impl Verifier {
             let mut verified = self.verified();
             events.iter().for_each(|event| verified.keep(event));
         }
-        VerifiedMessage(message)
+        VerifiedMessage {
+            message,
+            roster: Some(self.epoch.roster.number),
+        }
     }
 
     fn verified(&self) -> MutexGuard<'_, Verified> {

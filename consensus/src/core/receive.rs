@@ -15,10 +15,13 @@ impl Core {
         if peer == self.key {
             return;
         }
-        if matches!(message.0, Message::Transfer(..) | Message::Heard(_)) {
+        let Some(message) = message.in_epoch(self.config.scheme, &self.epoch.start) else {
+            return;
+        };
+        if matches!(message, Message::Transfer(..) | Message::Heard(_)) {
             self.flows.sends_pieces(peer);
         }
-        match message.0 {
+        match message {
             Message::BlockRequest(request) => return self.serve_blocks(peer, request),
             Message::StateRequest(question) => {
                 self.out.push(Output::ServeState { to: peer, question });
@@ -31,10 +34,10 @@ impl Core {
             _ => {}
         }
         let Some(from) = self.epoch.roster().index_of(&peer) else {
-            return self.receive_from_outside(peer, message.0);
+            return self.receive_from_outside(peer, message);
         };
         self.epoch.last_heard[from.position()] = Some(self.now);
-        match message.0 {
+        match message {
             Message::Events(events) => events
                 .into_iter()
                 .for_each(|event| self.accept(event, from)),

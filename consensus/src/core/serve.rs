@@ -12,7 +12,7 @@ use crate::event::Event;
 use crate::flow::{Topic, Worth};
 use crate::id::{Digest, NodeIndex, PublicKey, Timestamp};
 use crate::interface::Recipient;
-use crate::message::{Known, Message, Request, VerifiedMessage};
+use crate::message::{Known, Message, Request};
 
 /// All answers with ranges of events are rivals.
 pub(super) const EVENTS: (Topic, Option<u32>) = (Topic::Events, Some(0));
@@ -155,7 +155,7 @@ impl Core {
             let count = self.epoch.dag.len();
             let verified =
                 Message::Events(batch.to_vec()).verify_by(self.config.scheme, &self.epoch.start);
-            if let Ok(VerifiedMessage(Message::Events(events))) = verified {
+            if let Ok(Message::Events(events)) = verified.map(|it| it.message) {
                 events
                     .into_iter()
                     .for_each(|event| self.accept(event, from));

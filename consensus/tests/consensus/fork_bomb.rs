@@ -2,7 +2,7 @@
 
 use crate::common::{Federation, MILLISECOND, clock, cluster, config, first_epoch, key, signer};
 use bytes::Bytes;
-use dctrl_consensus::event::{Event, EventHeader};
+use dctrl_consensus::event::{Event, EventHeader, ForkProof};
 use dctrl_consensus::message::Message;
 use dctrl_consensus::{Digest, Input, Limits, NodeIndex, Summary};
 
@@ -177,5 +177,33 @@ fn twins_that_only_the_forkers_own_events_need_do_not_use_up_what_honest_nodes_n
                 "{text} in {payload:?}"
             );
         }
+    }
+}
+
+/// A driver verifies messages on other threads, so the roster may change before the core sees them.
+#[test]
+fn what_a_removed_node_has_signed_does_not_count_against_whoever_gets_its_position() {
+    let mut federation = Federation::new(5);
+    federation.run(SECOND);
+    federation.submit(0, "members 0 1 2 4");
+    federation.run(SECOND);
+    let (anchor, at) = (federation.cores[0].epoch().anchor, federation.now);
+    let twins = [0, 1].map(|salt| event(0, None, salt, at));
+    let proof = ForkProof::new(&twins[0], &twins[1]).unwrap();
+    let header = EventHeader {
+        anchor,
+        epoch: 1,
+        ..twins[0].header().clone()
+    };
+    let forged = Event::create(header, &[Bytes::from("forged")], &signer(LIAR));
+    for message in [Message::Events(vec![forged]), Message::Evidence(proof)] {
+        let before = federation.cores[0].summary();
+        let (from, message) = (key(1), message.verify(&first_epoch(5)).unwrap());
+        federation.step(0, Input::Receive { from, message });
+        let after = federation.cores[0].summary();
+        assert_eq!(
+            (after.epoch, after.known, after.forked),
+            (1, before.known, Vec::new())
+        );
     }
 }
