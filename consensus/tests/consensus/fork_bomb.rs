@@ -4,7 +4,7 @@ use crate::common::{Federation, MILLISECOND, clock, cluster, config, first_epoch
 use bytes::Bytes;
 use dctrl_consensus::event::{Event, EventHeader, ForkProof};
 use dctrl_consensus::message::Message;
-use dctrl_consensus::{Digest, Input, Limits, NodeIndex, Summary};
+use dctrl_consensus::{Digest, Input, Limits, NodeIndex, Summary, Verifier};
 
 const SECOND: u64 = 1_000 * MILLISECOND;
 const LIAR: usize = 3;
@@ -196,9 +196,12 @@ fn what_a_removed_node_has_signed_does_not_count_against_whoever_gets_its_positi
         ..twins[0].header().clone()
     };
     let forged = Event::create(header, &[Bytes::from("forged")], &signer(LIAR));
-    for message in [Message::Events(vec![forged]), Message::Evidence(proof)] {
+    let messages = vec![Message::Events(vec![forged]), Message::Evidence(proof)];
+    let in_a_batch = Verifier::new(first_epoch(5)).verify_all(messages.clone());
+    let singly = messages.into_iter().map(|it| it.verify(&first_epoch(5)));
+    for verified in singly.chain(in_a_batch) {
         let before = federation.cores[0].summary();
-        let (from, message) = (key(1), message.verify(&first_epoch(5)).unwrap());
+        let (from, message) = (key(1), verified.unwrap());
         federation.step(0, Input::Receive { from, message });
         let after = federation.cores[0].summary();
         assert_eq!(
