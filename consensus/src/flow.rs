@@ -120,7 +120,7 @@ impl Flows {
             .filter_map(move |it| it.lanes.get(&topic))
     }
 
-    /// The peer has sent a kind of message that came with pieces.
+    /// Notes that the peer answers in pieces, which any message of a kind that 0.4 lacks shows.
     pub(crate) fn sends_pieces(&mut self, peer: PublicKey) {
         self.peers.entry(peer).or_default().sends_pieces = true;
     }
