@@ -73,6 +73,12 @@ fn row(
     if roles.is_empty() || roles.iter().any(|role| role == "Unspecified") {
         return Err(format!("{payload} does not say who may sign it"));
     }
+    let is_members = |role: &String| !["Node", "Machine", "Invited"].contains(&role.as_str());
+    if roles.iter().any(is_members) == variants(declared, "origins")?.is_empty() {
+        return Err(format!(
+            "{payload} needs the option `origins` if, and only if, members sign it"
+        ));
+    }
     let list = |field, kind: &str| {
         let all = variants(declared, field)?.into_iter();
         Ok::<_, String>(Vec::from_iter(all.map(|one| format!("{kind}::{one}"))).join(", "))
@@ -88,7 +94,7 @@ fn row(
          signers: &[{roles}],\n        retention: Retention::{retention},\n        \
          permission: Permission::{permission},\n        \
          since_rules: {since_rules},\n        summary: {summary:?},\n        example: {example:?},\n        \
-         open_to: &[{open_to}], tags: &[{tags}], readers: {readers},\n        \
+         origins: &[{origins}], open_to: &[{open_to}], tags: &[{tags}], readers: {readers},\n        \
          wait_ms: {wait_ms}, is_trace: {is_trace},\n        has_personal_texts: {has_personal_texts},\n        \
          texts: crate::payload::texts::<crate::v1::{payload}>,\n        \
          decode: crate::payload::decode::<crate::v1::{payload}>,\n        \
@@ -96,6 +102,7 @@ fn row(
         name = text("name")?,
         wait_ms = wait_s * 1000,
         roles = list("signers", "Role")?,
+        origins = list("origins", "crate::v1::CredentialOrigin")?,
         open_to = list("open_to", "Restricted")?,
         tags = list("tags", "Tag")?,
         readers = readers(message, declared, has_personal_texts)?,

@@ -27,6 +27,7 @@ const IDS: [(&str, &[&str]); 3] = [
             "Club.report_to",
             "Contract.notice_by",
             "ContractVersion.proposed_by",
+            "Credential.issuer_id",
             "FederationPaused.by",
             "IssuedInvitation.made_by",
             "Member.id",

@@ -6,7 +6,9 @@ use ring::digest::{SHA256, digest};
 use crate::protocol_version::NEWEST;
 use crate::site::Permission;
 use crate::text::{Texts, Visit};
-use crate::v1::{ActionBody, MemberId, Refusal, RefusalCode, SignedAction, SiteId};
+use crate::v1::{
+    ActionBody, CredentialOrigin, MemberId, Refusal, RefusalCode, SignedAction, SiteId,
+};
 
 /// The prefix of the signed bytes, so that an action's signature is never valid for anything else.
 pub const SIGNING_DOMAIN: &[u8] = b"dctrl/action/1\0";
@@ -85,6 +87,8 @@ pub struct Description {
     pub payload: &'static str,
     /// The roles in the federation that may sign it.
     pub signers: &'static [Role],
+    /// The origins of the keys with which members may sign it.
+    pub origins: &'static [CredentialOrigin],
     /// The restricted signers that may sign it too.
     pub open_to: &'static [Restricted],
     /// What nodes and agents need to know to handle it.
@@ -117,6 +121,12 @@ impl Description {
     #[must_use]
     pub fn is_in(&self, protocol_version: u32) -> bool {
         self.since_rules <= protocol_version
+    }
+
+    /// Whether a member may sign it with a key of this origin.
+    #[must_use]
+    pub fn accepts(&self, origin: CredentialOrigin) -> bool {
+        self.origins.contains(&origin)
     }
 
     /// Whether a restricted signer may sign it.

@@ -52,6 +52,7 @@ impl MailKind {
             | Self::Alarm
             | Self::SignedIn
             | Self::Recovery
+            | Self::Security
             | Self::Freeze => Lane::Urgent,
             Self::News => Lane::Bulk,
             _ => Lane::Usual,
@@ -113,10 +114,22 @@ impl Person {
         self.details.as_ref().is_some_and(|one| one.has_mail)
     }
 
+    /// Whether this email can still reach them. One to a former address does not depend on the present one.
+    #[must_use]
+    pub fn can_get(&self, mail: &crate::v1::MemberMail) -> bool {
+        match mail.former_version {
+            0 => self.gets(mail.kind()),
+            version => self.earlier.iter().any(|it| it.version == version),
+        }
+    }
+
     /// Whether this person can receive email and has not opted out of this kind.
     #[must_use]
     pub fn gets(&self, kind: MailKind) -> bool {
-        self.has_mail() && !self.bounced && (kind.is_essential() || !self.only_essential)
+        self.has_mail()
+            && !self.bounced
+            && !self.is_mail_stopped
+            && (kind.is_essential() || !self.only_essential)
     }
 }
 

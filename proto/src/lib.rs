@@ -26,6 +26,7 @@ mod codec;
 pub mod consent;
 pub mod contract;
 mod cost;
+pub mod credential;
 pub mod currency;
 mod debt;
 pub mod decimal;

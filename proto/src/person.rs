@@ -2,7 +2,9 @@
 
 use crate::bank::{is_iban, is_mandate_id};
 use crate::calendar::Day;
-use crate::v1::{Club, FormerAddress, PersonalDetails, Refusal, RefusalCode};
+use crate::v1::{
+    Club, EarlierContact, FormerAddress, PersonalDetails, Refusal, RefusalCode, SealedDetails,
+};
 
 /// Of one field but the notes.
 const FIELD_BYTES_MAX: usize = 254;
@@ -31,6 +33,11 @@ impl Club {
             days => days,
         }
     }
+}
+
+impl SealedDetails {
+    /// The `iban_digest` of details that have no IBAN.
+    pub const NO_IBAN: &[u8] = &[0];
 }
 
 impl PersonalDetails {
@@ -101,6 +108,38 @@ impl PersonalDetails {
         let has_guardian = !self.guardian_name.is_empty() || !self.guardian_mail.is_empty();
         self.has_age(18, day)
             .map_or(has_guardian, |is_adult| !is_adult)
+    }
+
+    /// The address that gets the member's email and signs them in: their own, or else a guardian's
+    /// while they are a minor.
+    #[must_use]
+    pub fn mail_on(&self, day: Day) -> &str {
+        match self.mail.is_empty() && !self.is_minor(day) {
+            true => "",
+            false => self.own_or_guardians_mail(),
+        }
+    }
+
+    /// The same, whatever their age.
+    #[must_use]
+    pub fn own_or_guardians_mail(&self) -> &str {
+        match self.mail.is_empty() {
+            true => &self.guardian_mail,
+            false => &self.mail,
+        }
+    }
+
+    /// The day from which [`Self::mail_on`] has no address, if that is a guardian's.
+    #[must_use]
+    pub fn guardianship_ends_on(&self) -> Option<Day> {
+        let born_on = Day::parse(&self.born_on).filter(|_| self.mail.is_empty())?;
+        Some(born_on.plus_months(18 * 12))
+    }
+
+    /// The address and IBAN of an earlier version, if the ledger has kept that.
+    #[must_use]
+    pub fn earlier_at(&self, version: u64) -> Option<&EarlierContact> {
+        self.earlier.iter().find(|it| it.version == version)
     }
 
     /// These details with each field on one line, and the IBAN without spaces.

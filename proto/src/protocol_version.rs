@@ -40,6 +40,8 @@ changes! {
     4 MachineIncidents: "The people in charge of a machine are told when something stops working, and when it works again."
     4 SideChainsFollowNodes: "A side chain goes on with the new keys, disks and successors of its nodes."
     4 LightningFollowsKey: "A node that gives itself a new key keeps its Lightning terms and invoices."
+    4 Credentials: "Every credential records who made it, with which key and role, and ends or waits for the club's review when they go. Changes that an impostor would make are announced."
+    4 AgreedCustody: "A node keeps a club's data and sends its email only once its operator has accepted that."
 }
 
 impl Change {

@@ -11,6 +11,7 @@ pub(crate) mod budget;
 pub(crate) mod cache;
 pub(crate) mod caller;
 pub(crate) mod clock;
+pub(crate) mod credential;
 pub(crate) mod deadlines;
 pub(crate) mod decided;
 pub(crate) mod digest;

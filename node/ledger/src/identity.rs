@@ -1,8 +1,8 @@
 //! Who takes part in a federation, and who may do and see what.
 
 pub(crate) mod club_records;
+pub(crate) mod credentials;
 pub(crate) mod foreign_members;
-pub(crate) mod grants;
 pub(crate) mod invitations;
 pub(crate) mod machine_records;
 pub(crate) mod members;

@@ -80,6 +80,11 @@ static FEATURES: &[(u32, &[&Feature])] = &[(0, IN_EVERY_VERSION), (4, SINCE_VERS
 static SINCE_VERSION_4: &[&Feature] = &[
     &vending::vends::quotes::FEATURE,
     &vending::incidents::FEATURE,
+    &identity::credentials::REVIEWS,
+    &identity::credentials::GRACE,
+    &jobs::email::security::FEATURE,
+    &club::custody::FEATURE,
+    &club::payment_accounts::FEATURE,
 ];
 
 static IN_EVERY_VERSION: &[&Feature] = &[
@@ -132,7 +137,7 @@ static IN_EVERY_VERSION: &[&Feature] = &[
     &club::sign_in::FEATURE,
     &community::storage_boxes::FEATURE,
     &identity::nodes::former::FEATURE,
-    &identity::grants::FEATURE,
+    &identity::credentials::FEATURE,
     &club::authority::FEATURE,
     &hosting::authority::FEATURE,
     &federation::decisions::authority::FEATURE,

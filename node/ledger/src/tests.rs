@@ -9,7 +9,7 @@ use crate::core::founded::Founded;
 use crate::core::keys::forgotten;
 use crate::core::meter::{Exceeded, Limits};
 use crate::core::scope::Scope;
-use crate::identity::{grants, nodes};
+use crate::identity::{credentials, nodes};
 use crate::money::{books, vend_records};
 use crate::vending::catalogue;
 use crate::{MemoryState, StateRead, Underdeclared};
@@ -135,6 +135,6 @@ fn version_3_counts_two_reads_for_a_key_that_unknown_staff_have_issued() {
         keys: vec![key],
         ..Member::default()
     };
-    assert!(grants::has_key_ended(&scope, &member, &[7; 32]));
+    assert!(credentials::has_key_ended(&scope, &member, &[7; 32]));
     assert_eq!(scope.work(), 2);
 }

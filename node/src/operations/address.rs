@@ -1,7 +1,9 @@
 //! Changes the server's address. A browser keeps its key for one address, so that signs people out.
 
 use anyhow::Context as _;
+use dctrl_host::clock::now_ms;
 use dctrl_ledger::query;
+use dctrl_proto::calendar::Zone;
 use dctrl_proto::v1::{MemberId, NodeUpdate, node_change::Kind};
 use dctrl_settings::home;
 use dctrl_setup::{address, edit::Draft, sign_in};
@@ -31,7 +33,9 @@ impl Operations {
             .vault
             .as_ref()
             .filter(|_| !self.config.mail.host.is_empty())?;
-        let person = query::person(&self.gateway.store.snapshot(), &member_id);
+        let (state, today) = (self.gateway.store.snapshot(), Zone::default().day(now_ms()));
+        query::sends_email_to(&state, &self.gateway.node_name(), &member_id).then_some(())?;
+        let person = query::person(&state, &member_id);
         let details =
             vault.ask(move |kept, now| kept.vault.unsealed()?.details("node", &[person], now));
         let details = self
@@ -39,7 +43,7 @@ impl Operations {
             .block_on(details)
             .ok()?
             .pop()?
-            .filter(|it| !it.mail.is_empty())?;
+            .filter(|it| !it.mail_on(today).is_empty())?;
         let reason = Language::find(&details.language)
             .unwrap_or_else(Language::current)
             .apply(|| EmailReason::Written {
@@ -56,7 +60,7 @@ impl Operations {
                 is_urgent: false,
             });
         let email = AccountEmail {
-            to: details.mail,
+            to: details.mail_on(today).to_owned(),
             member_id: member_id.into(),
             reason,
         };

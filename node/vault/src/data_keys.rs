@@ -10,9 +10,10 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use dctrl_proto::calendar::Zone;
 use dctrl_proto::v1::{
-    DataKeeper, KeeperAnnounce, MemberId, Person, PersonalDetails, Refusal, RefusalCode, SharedKey,
-    SharedTextKey, TextKey,
+    DataKeeper, EarlierContact, KeeperAnnounce, MemberId, Person, PersonalDetails, Refusal,
+    RefusalCode, SealedDetails, SharedKey, SharedTextKey, TextKey,
 };
 
 use crate::{Secret, Unsealed};
@@ -33,6 +34,9 @@ pub(crate) struct DataKeys {
     /// By member: the key to `Person.club_sealed`, which older programs do not carry forward.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     club_keys: BTreeMap<MemberId, Secret>,
+    /// By member: the keys to `Person.earlier`.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    earlier_keys: BTreeMap<MemberId, Vec<Secret>>,
     /// The keys to texts, by their owner and their id.
     #[serde(default)]
     texts: BTreeMap<String, BTreeMap<String, Secret>>,
@@ -63,6 +67,8 @@ pub struct Contact {
     pub address: String,
     /// The code of their language; may be empty.
     pub language: String,
+    /// If the address is a guardian's: when the member turns 18.
+    pub until_ms: Option<u64>,
 }
 
 /// Whether somebody who types `typed` means this address.
@@ -94,6 +100,24 @@ fn from_hex(secret: &Secret) -> Option<Key> {
     let mut key = Key::default();
     hex::decode_to_slice(secret.expose(), &mut *key).ok()?;
     Some(key)
+}
+
+/// Decrypts details, without an address or IBAN that has changed behind the ledger's back.
+fn checked(member_id: &str, details: &SealedDetails, key: &Key) -> Option<PersonalDetails> {
+    let mut opened = sealed::open(member_id, &details.sealed, key)?;
+    let differs = |stated: &[u8], actual: Vec<u8>| !stated.is_empty() && stated != actual;
+    if differs(&details.mail_digest, sealed::mail_digest(&opened)) {
+        opened.mail.clear();
+        opened.guardian_mail.clear();
+    }
+    if differs(&details.iban_digest, sealed::iban_digest(&opened)) {
+        opened.iban.clear();
+    }
+    // Earlier releases copied a guardian's address into the child's.
+    if is_address(&opened.mail, &opened.guardian_mail) {
+        opened.mail.clear();
+    }
+    Some(opened)
 }
 
 impl DataKeys {
@@ -137,6 +161,18 @@ impl DataKeys {
         shares
     }
 
+    /// The keys that this vault can unwrap, each with the name under which it was given to the node.
+    fn unwrapped<'a>(
+        &'a self,
+        details: &'a SealedDetails,
+    ) -> impl Iterator<Item = (&'a String, Key)> {
+        self.own.iter().flat_map(|own| {
+            let public = public(own);
+            let wraps = details.wraps.iter().filter(move |wrap| wrap.key == public);
+            wraps.filter_map(|wrap| Some((&wrap.node, sealed::unwrap(wrap, &own.key())?)))
+        })
+    }
+
     /// Only a key that opens this very record counts, so a wrap that somebody has copied from
     /// another member is never handed on.
     fn open(&self, person: &Person) -> Option<(String, Key, PersonalDetails)> {
@@ -152,20 +188,31 @@ impl DataKeys {
                     .any(|wrap| wrap.node == *node)
                     .then_some((node, key))
             });
-        let unwrapped = self.own.iter().flat_map(|own| {
-            let public = public(own);
-            let wraps = details.wraps.iter().filter(move |wrap| wrap.key == public);
-            wraps.filter_map(|wrap| Some((&wrap.node, sealed::unwrap(wrap, &own.key())?)))
-        });
-        kept.into_iter().chain(unwrapped).find_map(|(node, key)| {
-            let mut opened = sealed::open(&person.member_id, &details.sealed, &key)?;
-            // Staff could otherwise change the address without the ledger noticing.
-            if !details.mail_digest.is_empty()
-                && details.mail_digest != sealed::mail_digest(&opened)
-            {
-                opened.mail.clear();
-            }
-            Some((node.clone(), key, opened))
+        kept.into_iter()
+            .chain(self.unwrapped(details))
+            .find_map(|(node, key)| {
+                let opened = checked(&person.member_id, details, &key)?;
+                Some((node.clone(), key, opened))
+            })
+    }
+
+    /// The earlier versions that the ledger has kept, as far as this vault has their keys.
+    fn earlier<'a>(&'a self, person: &'a Person) -> impl Iterator<Item = (Key, EarlierContact)> {
+        let id = &person.member_id;
+        person.earlier.iter().filter_map(move |it| {
+            let details = it.details.as_ref()?;
+            let kept = self.earlier_keys.get(id).into_iter().flatten();
+            let kept = kept.chain(self.members.get(id).map(|(_, key)| key));
+            let unwrapped = self.unwrapped(details).map(|(_, key)| key);
+            kept.filter_map(from_hex).chain(unwrapped).find_map(|key| {
+                let opened = checked(id, details, &key)?;
+                let contact = EarlierContact {
+                    version: it.version,
+                    mail: opened.own_or_guardians_mail().to_owned(),
+                    iban: opened.iban,
+                };
+                Some((key, contact))
+            })
         })
     }
 
@@ -189,6 +236,22 @@ impl DataKeys {
         keys.find_map(|key| sealed::open(id, &person.club_sealed, &key).map(|opened| (key, opened)))
     }
 
+    /// Takes the keys to a person's other versions over from `before`.
+    fn keep_older_keys(&mut self, before: &Self, person: &Person, details: &PersonalDetails) {
+        let id = &person.member_id;
+        if let Some((key, _)) = before.club_version(person, details) {
+            self.club_keys.insert(id.clone(), hex::encode(key).into());
+        }
+        let keys = Vec::from_iter(
+            before
+                .earlier(person)
+                .map(|(key, _)| hex::encode(key).into()),
+        );
+        if !keys.is_empty() {
+            self.earlier_keys.insert(id.clone(), keys);
+        }
+    }
+
     /// The details as they count: only the club's word makes a mandate or a member number.
     fn confirmed(&self, person: &Person, reader: &str) -> Option<PersonalDetails> {
         let (_, key, own) = self.open(person)?;
@@ -200,6 +263,7 @@ impl DataKeys {
         let needs_key = reader.strip_prefix("member/") == Some(person.member_id.as_str())
             && details != details.clone().confirmed_by(&PersonalDetails::default());
         details.club_key = if needs_key { key.to_vec() } else { Vec::new() };
+        details.earlier = self.earlier(person).map(|(_, it)| it).collect();
         Some(details)
     }
 
@@ -247,6 +311,7 @@ impl Unsealed {
         if !custody.is_partial {
             next.members.clear();
             next.club_keys.clear();
+            next.earlier_keys.clear();
             next.texts.clear();
         }
         let text_shares = next.keep_text_keys(&keyring, custody);
@@ -255,15 +320,14 @@ impl Unsealed {
             let (id, version) = (&person.member_id, person.version);
             next.members.remove(id);
             next.club_keys.remove(id);
+            next.earlier_keys.remove(id);
             erased.extend((person.erased_height > before.height).then_some(id));
             let mut wraps = person.details.iter().flat_map(|details| &details.wraps);
             let is_given = wraps.any(|wrap| wrap.node == custody.custodian.node);
             if (is_given || before.members.contains_key(id))
                 && let Some((node, key, details)) = before.open(person)
             {
-                if let Some((key, _)) = before.club_version(person, &details) {
-                    next.club_keys.insert(id.clone(), hex::encode(key).into());
-                }
+                next.keep_older_keys(before, person, &details);
                 contacts.push((id, details));
                 let wraps = lacking
                     .iter()
@@ -331,25 +395,15 @@ impl Unsealed {
         for (person, _) in &custody.persons {
             self.contacts.remove(&person.member_id);
         }
-        for (
-            id,
-            PersonalDetails {
-                name,
-                mail,
-                language,
-                ..
-            },
-        ) in opened
-        {
-            self.contacts.insert(
-                id.clone(),
-                Contact {
-                    member_id: id.clone(),
-                    name,
-                    address: mail,
-                    language,
-                },
-            );
+        for (id, details) in opened {
+            let contact = Contact {
+                member_id: id.clone(),
+                address: details.own_or_guardians_mail().to_owned(),
+                until_ms: (details.guardianship_ends_on()).map(|day| Zone::default().at_ms(day, 0)),
+                name: details.name,
+                language: details.language,
+            };
+            self.contacts.insert(id.clone(), contact);
         }
     }
 
@@ -367,7 +421,8 @@ impl Unsealed {
         let all = self
             .contacts
             .values()
-            .filter(|one| is_address(&one.address, typed));
+            .filter(|one| is_address(&one.address, typed))
+            .filter(|one| one.until_ms.is_none_or(|until_ms| now * 1000 < until_ms));
         let found: Vec<Contact> = all.take(NOTED_MAX).cloned().collect();
         let ids: Vec<&str> = found.iter().map(|one| one.member_id.as_str()).collect();
         self.note(

@@ -9,7 +9,7 @@ use maud::html;
 
 use crate::{AppState, common::response};
 
-register! { public("/api", get(page)).help("developers/api"); }
+register! { public("/api", NONE, get(page)).help("developers/api"); }
 
 async fn page(State(app): State<Arc<AppState>>) -> Response {
     let title = t!("api-reference-api");

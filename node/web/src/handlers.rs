@@ -8,12 +8,16 @@ use std::sync::Arc;
 use axum::{
     extract::{DefaultBodyLimit, Request},
     handler::Handler,
+    middleware::from_fn,
     response::Response,
     routing::{self, MethodRouter},
 };
 use futures_util::future::BoxFuture;
 
-use crate::AppState;
+use crate::{
+    AppState,
+    origins::{self, Origins},
+};
 
 type State = Arc<AppState>;
 type Answer = BoxFuture<'static, Response>;
@@ -34,7 +38,7 @@ pub(crate) fn any<T>(handler: impl Handler<T, State>) -> Handlers {
 }
 
 /// What a route calls.
-pub(crate) struct Handlers(pub(crate) MethodRouter<State>);
+pub(crate) struct Handlers(MethodRouter<State>);
 
 impl Handlers {
     /// Also answers `POST`.
@@ -45,6 +49,13 @@ impl Handlers {
     /// Also answers `PUT`.
     pub(crate) fn put<T>(self, handler: impl Handler<T, State>) -> Self {
         Self(self.0.put(boxed(handler)))
+    }
+
+    /// The route, which a router can have only once it says whose credentials it accepts.
+    pub(crate) fn accepting(self, origins: Origins) -> MethodRouter<State> {
+        (self.0).route_layer(from_fn(move |request, next| {
+            origins::check(origins, request, next)
+        }))
     }
 
     /// Allows requests of up to this size.

@@ -42,6 +42,7 @@ mod hosting;
 mod identity;
 mod money;
 mod my_pages;
+mod origins;
 pub mod server;
 mod signing;
 mod sso;
@@ -51,7 +52,7 @@ mod workshop;
 use std::{future::Future, pin::Pin, sync::Arc};
 
 use axum::{
-    Router,
+    Extension, Router,
     extract::{Request, State},
     http::{HeaderName, HeaderValue, Uri, header},
     middleware::{from_fn, from_fn_with_state, map_request_with_state, map_response_with_state},
@@ -191,6 +192,7 @@ pub fn router(site: Site, manual: Router) -> Router {
         .merge(REGISTRY.public_routes.clone())
         .merge(REGISTRY.member_routes.clone().route_layer(authenticate))
         .fallback(not_found)
+        .layer(Extension(Arc::clone(&app)))
         .layer(from_fn(common::help::choose))
         .layer(from_fn_with_state(
             Arc::clone(&app),
@@ -201,6 +203,12 @@ pub fn router(site: Site, manual: Router) -> Router {
         .merge(rest)
         .merge(manual)
         .layer(map_response_with_state(policy, security_headers))
+}
+
+/// The path of every route, with its parameters in braces.
+#[must_use]
+pub fn paths() -> &'static [String] {
+    &REGISTRY.paths
 }
 
 /// Answers 404, as JSON for API paths and as a page otherwise.

@@ -9,7 +9,7 @@ use std::{
     sync::{Arc, LazyLock},
 };
 
-use axum::Router;
+use axum::{Router, middleware::from_fn};
 use dctrl_proto::{
     action::{Description, Payload},
     v1::{Refusal, SearchHit},
@@ -23,6 +23,7 @@ use crate::{
     club::member::Profile,
     common::current_user::CurrentUser,
     handlers::Handlers,
+    origins::{self, Origins},
 };
 
 /// Declares what a file adds to the site. Each statement calls a method of [`Registry`], and may
@@ -36,6 +37,7 @@ macro_rules! register {
             use $crate::{
                 admin::menu::Group,
                 handlers::{any, get, post},
+                origins::{ANY, DEVICE, NONE, OWN},
                 registry::MyPage,
                 signing::{composed, submit, with_file},
             };
@@ -96,6 +98,7 @@ pub(crate) enum MyPage {
 pub(crate) struct Registry {
     pub(crate) public_routes: Router<Arc<AppState>>,
     pub(crate) member_routes: Router<Arc<AppState>>,
+    pub(crate) paths: Vec<String>,
     pub(crate) articles: Vec<(Path, &'static str)>,
     pub(crate) parents: Vec<(Path, Path)>,
     pub(crate) admin_menu: Ordered<(Path, Group, Text, Condition)>,
@@ -111,20 +114,33 @@ pub(crate) struct Registry {
 
 impl Registry {
     /// Adds a route that needs no sign-in.
-    pub(crate) fn public<'a>(&mut self, path: &'a str, handlers: Handlers) -> Page<'_, 'a> {
-        self.public_routes = take(&mut self.public_routes).route(path, handlers.0);
+    pub(crate) fn public<'a>(
+        &mut self,
+        path: &'a str,
+        origins: Origins,
+        handlers: Handlers,
+    ) -> Page<'_, 'a> {
+        self.public_routes = take(&mut self.public_routes).route(path, handlers.accepting(origins));
+        self.paths.push(path.to_owned());
         self.path(path)
     }
 
     /// Adds a route for members who are signed in, including staff.
-    pub(crate) fn member<'a>(&mut self, path: &'a str, handlers: Handlers) -> Page<'_, 'a> {
-        self.member_routes = take(&mut self.member_routes).route(path, handlers.0);
+    pub(crate) fn member<'a>(
+        &mut self,
+        path: &'a str,
+        origins: Origins,
+        handlers: Handlers,
+    ) -> Page<'_, 'a> {
+        self.member_routes = take(&mut self.member_routes).route(path, handlers.accepting(origins));
+        self.paths.push(path.to_owned());
         self.path(path)
     }
 
     /// Adds all routes of a router, for members who are signed in.
-    pub(crate) fn member_router(&mut self, routes: Router<Arc<AppState>>) {
-        self.member_routes = take(&mut self.member_routes).merge(routes);
+    pub(crate) fn member_router(&mut self, origins: Origins, routes: Router<Arc<AppState>>) {
+        let check = from_fn(move |request, next| origins::check(origins, request, next));
+        self.member_routes = take(&mut self.member_routes).merge(routes.route_layer(check));
     }
 
     /// Describes a path without adding a route for it.

@@ -14,7 +14,7 @@ use dctrl_client::worker::Waker;
 use dctrl_ledger::StateRead;
 use dctrl_ledger::query::{self, CardClub};
 use dctrl_proto::action::Payload;
-use dctrl_proto::v1::{Club, MachineId, Refusal, RefusalCode, SiteId, Vend};
+use dctrl_proto::v1::{Club, MachineId, MemberId, Refusal, RefusalCode, SiteId, Vend};
 use dctrl_ui::t;
 use dctrl_vault::VaultHandle;
 use serde::Deserialize;
@@ -61,6 +61,8 @@ pub struct Cards {
     vault: VaultHandle,
     settings: CardSettings,
     clubs: Mutex<BTreeMap<SiteId, Shared>>,
+    /// By club and by who has typed it.
+    offered: tokio::sync::Mutex<BTreeMap<(SiteId, MemberId), keys::Offered>>,
     waker: OnceLock<Waker>,
 }
 
@@ -116,6 +118,7 @@ impl Cards {
             vault,
             settings,
             clubs: Mutex::default(),
+            offered: tokio::sync::Mutex::default(),
             waker: OnceLock::new(),
         }
     }
@@ -232,7 +235,10 @@ impl Cards {
     }
 
     /// Ends what is under way at a club's account, unless this node cannot reach that any more.
-    async fn wind_up(&self, site_id: &SiteId) -> Result<(), Refusal> {
+    ///
+    /// # Errors
+    /// If something is still under way, or the vault is sealed.
+    pub async fn wind_up(&self, site_id: &SiteId) -> Result<(), Refusal> {
         let Ok(club) = self.club(site_id) else {
             return Ok(());
         };

@@ -21,6 +21,7 @@ pub mod mailer;
 mod membership;
 mod outbox;
 mod queue;
+mod security;
 mod server;
 mod vault_outbox;
 

@@ -267,13 +267,20 @@ impl Browser {
     }
 
     /// A client with this browser's token and cookies.
-    fn client(&self) -> Rest {
+    #[must_use]
+    pub fn client(&self) -> Rest {
         let cookies = self.cookies.iter();
         let cookies = cookies.map(|(name, value)| format!("{name}={value}"));
         let cookies = cookies.collect::<Vec<_>>().join("; ");
         let client = self.client.with_header("cookie", &cookies);
         match &self.key {
-            Some(key) => client.with_token(&token::issue(key, &self.cluster, clock::now())),
+            Some(key) => {
+                let terms = token::Terms {
+                    browser: true,
+                    ..token::Terms::fresh()
+                };
+                client.with_token(&token::issue_on(&terms, key, &self.cluster, clock::now()))
+            }
             None => client,
         }
     }

@@ -65,6 +65,12 @@ impl Mailbox {
         })
     }
 
+    /// Removes all emails that have arrived.
+    #[must_use]
+    pub fn take_all(&self) -> Vec<Email> {
+        std::mem::take(&mut self.lock())
+    }
+
     /// Has the server answer all emails like this from now on, or accept them again.
     pub fn refuse_with(&self, answer: Option<&'static str>) {
         *self.refusal.lock().unwrap_or_else(PoisonError::into_inner) = answer;

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::{
-    ACCOUNT_ID, Request, checkout,
+    Request, checkout,
     parameters::{self, POSITIVE, Shape, Shapes, TEXT},
     payments, reading,
     state::{DAY, Fields, State, merged},
@@ -187,7 +187,7 @@ impl State {
         let id = match *action {
             Action::Account => {
                 return Ok(json!({
-                    "id": ACCOUNT_ID, "object": kind, "type": "standard",
+                    "id": request.account_id, "object": kind, "type": "standard",
                     "default_currency": self.currency, "charges_enabled": true,
                 }));
             }

@@ -120,6 +120,7 @@ fn check_refusals(python: &Path) -> Result<(), String> {
     let requests = cases
         .clone()
         .map(|(_, (method, path, parameters))| Request {
+            account_id: None,
             method: method.into(),
             path: path.into(),
             parameters,

@@ -32,7 +32,8 @@ use crate::{
     state::{Fields, State},
 };
 
-/// The only secret key that the stand-in accepts.
+/// The secret key that the stand-in accepts. With an ending, it opens the account with the same ending,
+/// which differs from the first only in its id.
 pub const KEY: &str = "sk_test_standin";
 /// The account that the key belongs to.
 pub const ACCOUNT_ID: &str = "acct_1StandIn";
@@ -52,6 +53,8 @@ pub struct Request {
     pub parameters: Value,
     /// The `Idempotency-Key` header.
     pub idempotency_key: Option<String>,
+    /// The id of the account that its key opens.
+    pub account_id: Option<String>,
     /// The `Stripe-Version` header.
     pub version: Option<String>,
 }

@@ -16,7 +16,7 @@ use axum::{
 use tokio::{runtime, sync::oneshot, task::spawn_blocking};
 
 use crate::{
-    API_VERSION, Fault, KEY, Request,
+    ACCOUNT_ID, API_VERSION, Fault, KEY, Request,
     api::{Answer, Refusal},
     checkout::PAGE_PATH,
     page, parameters,
@@ -66,15 +66,17 @@ impl Shared {
             let posted = (head.method == Method::POST).then_some(&parameters);
             page::respond(&mut self.state(), id, posted)
         } else if path.starts_with("/v1/") {
+            let key = header("authorization").unwrap_or_default();
+            let ending = key.strip_prefix(&format!("Bearer {KEY}"));
             let request = Request {
+                account_id: ending.map(|ending| format!("{ACCOUNT_ID}{ending}")),
                 method: head.method.to_string(),
                 path: path.into(),
                 parameters,
                 idempotency_key: header("idempotency-key"),
                 version: header("stripe-version"),
             };
-            let has_key = header("authorization") == Some(format!("Bearer {KEY}"));
-            self.serve_api(&request, has_key)
+            self.serve_api(&request)
         } else {
             StatusCode::NOT_FOUND.into_response()
         };
@@ -84,13 +86,13 @@ impl Shared {
         response
     }
 
-    fn serve_api(&self, request: &Request, has_key: bool) -> Response {
+    fn serve_api(&self, request: &Request) -> Response {
         self.state().requests.push(request.clone());
         let fault = self.faults.call(request).unwrap_or(Fault::None);
         if fault == Fault::Before {
             return json_response(&Err(Refusal::outage(503)).into());
         }
-        let answer = if has_key {
+        let answer = if request.account_id.is_some() {
             self.state().answer(request, fault == Fault::Internal)
         } else {
             Err(Refusal::new("Invalid API Key provided.").status(401))

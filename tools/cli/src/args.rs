@@ -20,6 +20,7 @@ use crate::{
         claim::ClaimCommand,
         club::ClubCommand,
         contracts::ContractsCommand,
+        credentials::CredentialsCommand,
         dag::DagCommand,
         db::{DbCommand, LogCommand},
         debts::DebtsCommand,
@@ -108,6 +109,9 @@ pub enum Command {
     /// Accept or decline what needs your consent, such as a role
     #[command(subcommand)]
     Offers(OffersCommand),
+    /// Review what a dismissed person or a lost device has left behind
+    #[command(subcommand)]
+    Credentials(CredentialsCommand),
     /// Create and accept links for joining
     #[command(subcommand)]
     Invitations(InvitationsCommand),

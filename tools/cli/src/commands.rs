@@ -13,6 +13,7 @@ pub mod chain;
 pub mod claim;
 pub mod club;
 pub mod contracts;
+pub mod credentials;
 pub mod dag;
 pub mod db;
 pub mod debts;

@@ -140,6 +140,7 @@ async fn ask(context: &mut Context, asked: Command) -> Result<(), Failure> {
         Command::Records(args) => records::run(context, args).await,
         Command::TrialBalance(args) => balance::run(context, args).await,
         Command::Debts(command) => commands::debts::run(context, command).await,
+        Command::Credentials(command) => commands::credentials::run(context, command).await,
         Command::Offers(command) => commands::offers::run(context, command).await,
         Command::Block(args) => block::run(context, args).await,
         Command::Action(args) => action::run(context, args).await,

@@ -175,6 +175,16 @@ impl Service {
         .await
     }
 
+    /// Whether a member's address gets email, and this node has agreed to send it.
+    ///
+    /// # Errors
+    /// If the store cannot be read.
+    pub async fn sends_email_to(&self, member_id: MemberId) -> Result<bool, Refusal> {
+        let node = self.gateway().node_name();
+        self.read_state(move |state| Ok(query::sends_email_to(state, &node, &member_id)))
+            .await
+    }
+
     /// Whether a key is nobody's now, but has signed actions or was somebody else's than this member's.
     ///
     /// # Errors

@@ -39,10 +39,7 @@ pub fn seal(
     let mut details = details.tidied();
     details.check()?;
     details.club_values.clear();
-    if details.mail.is_empty() {
-        // A child without an address is reached, and signed in, through the guardian's.
-        details.mail.clone_from(&details.guardian_mail);
-    }
+    details.earlier.clear();
     if details.mail_salt.len() != SALT_BYTES {
         details.mail_salt = random::<SALT_BYTES>().to_vec();
     }
@@ -70,17 +67,30 @@ pub fn seal(
     Ok(SealedDetails {
         sealed: [&nonce, &bytes[..]].concat(),
         wraps,
-        has_mail: !details.mail.is_empty(),
+        has_mail: !details.own_or_guardians_mail().is_empty(),
         mail_digest: mail_digest(&details),
+        iban_digest: iban_digest(&details),
     })
+}
+
+fn digest(details: &PersonalDetails, text: &str) -> Vec<u8> {
+    let key = hmac::Key::new(hmac::HMAC_SHA256, &details.mail_salt);
+    hmac::sign(&key, text.as_bytes()).as_ref().to_vec()
 }
 
 /// Lets the ledger see whether an email address has changed, without learning the address.
 #[must_use]
 pub fn mail_digest(details: &PersonalDetails) -> Vec<u8> {
-    let key = hmac::Key::new(hmac::HMAC_SHA256, &details.mail_salt);
-    let tag = hmac::sign(&key, details.mail.to_lowercase().as_bytes());
-    tag.as_ref().to_vec()
+    digest(details, &details.own_or_guardians_mail().to_lowercase())
+}
+
+/// The same for the IBAN.
+#[must_use]
+pub fn iban_digest(details: &PersonalDetails) -> Vec<u8> {
+    match details.iban.is_empty() {
+        true => SealedDetails::NO_IBAN.to_vec(),
+        false => digest(details, &details.iban),
+    }
 }
 
 /// Decrypts details, which may not be tidied. Returns `None` for the wrong key or member.

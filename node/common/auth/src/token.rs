@@ -47,6 +47,8 @@ pub struct Terms {
     pub node: Option<String>,
     /// The host at which that node gave its name. May be empty.
     pub host: String,
+    /// The pages' script has made it, in the browser of a person who is at the device.
+    pub browser: bool,
 }
 
 impl Terms {
@@ -61,6 +63,7 @@ impl Terms {
             once: false,
             node: None,
             host: String::new(),
+            browser: false,
         }
     }
 
@@ -96,6 +99,8 @@ struct Claims {
     node: Option<String>,
     #[serde(skip_serializing_if = "String::is_empty")]
     host: String,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    browser: bool,
 }
 
 /// A token for the nodes of the federation `cluster`, from now on.
@@ -141,6 +146,7 @@ pub fn issue_on(terms: &Terms, identity: &Identity, cluster: &[u8; 32], now: Sys
         once: terms.once,
         node: terms.node.clone(),
         host: terms.host.clone(),
+        browser: terms.browser,
     };
     let footer = serde_json::json!({"kid": claims.sub}).to_string();
     signed(
@@ -234,6 +240,7 @@ pub fn owner_for(
             once: claims.once,
             node: claims.node,
             host: claims.host,
+            browser: claims.browser,
         },
     })
 }

@@ -47,6 +47,16 @@ pub fn fee() -> MailTemplate {
     from_message(MailKind::Invoice, "email-kind-fee")
 }
 
+/// The template of an email whose subject is this message, and whose text the sender puts together.
+#[must_use]
+pub fn with_subject(kind: MailKind, id: &str) -> MailTemplate {
+    let subject = text::find(id, &[]).unwrap_or_default();
+    MailTemplate {
+        subject: format!("{{club}}: {subject}"),
+        ..standard(kind)
+    }
+}
+
 fn from_message(kind: MailKind, id: &str) -> MailTemplate {
     let placeholders = Vec::from_iter(
         kind.placeholders()

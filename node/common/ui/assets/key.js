@@ -136,6 +136,7 @@ async function token(pair) {
     sub: await publicKey(pair),
     aud: cluster,
     node: held.dataset.node,
+    browser: true,
     iat: time(now),
     nbf: time(now),
     exp: time(now + TOKEN_VALID),

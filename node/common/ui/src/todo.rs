@@ -22,7 +22,8 @@ pub use federation::payout;
 pub use machines::{uncertain, unserved};
 
 /// The topics whose records [`Source::records`] returns.
-pub const TOPICS: [&str; 9] = [
+pub const TOPICS: [&str; 10] = [
+    "credential",
     "decision",
     "rules",
     "lightning.",
@@ -212,6 +213,7 @@ pub async fn list<S: Source>(
     all.extend(machines::unheard(&status.unheard_machines));
     all.extend(club::list(source, &person).await?);
     all.extend(club::cards(&person, &records));
+    all.extend(club::reviews(&person, &records));
     all.extend(machines::tools(&person, &records));
     all.extend(federation::list(source, &person, &status, &records).await?);
     let views = source.machines().await?;

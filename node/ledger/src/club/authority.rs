@@ -28,7 +28,6 @@ pub(crate) static FEATURE: Feature = Feature {
         &fobs::authority::EXISTING,
     ],
     node_removed,
-    grant_ended: sign_in::authority::end,
     member_left_site: fobs::authority::member_left_site,
     site_removed: fobs::authority::site_removed,
     ..Feature::NONE

@@ -45,6 +45,7 @@ pub(crate) static FEATURE: Feature = Feature {
             fob.encode_to_vec()
         },
     )],
+    credentials: &[&authority::GIVEN, &authority::ALLOWED],
     member_erased,
     ..Feature::NONE
 };
@@ -178,6 +179,7 @@ fn remove(scope: &mut Scope<'_>, fob: &Fob) {
         scope.delete(key);
     }
     QUOTA.release(scope, &hex::encode(&fob.id));
+    authority::forget(scope, fob);
 }
 
 /// The same fob as other sites know it, after `fob.allow`.
@@ -197,6 +199,7 @@ fn revoke(scope: &mut Scope<'_>, fob: Fob) {
 /// Blocks a fob under this one id.
 fn block(scope: &mut Scope<'_>, mut fob: Fob) {
     QUOTA.release(scope, &hex::encode(&fob.id));
+    authority::forget(scope, &fob);
     fob.revoked = true;
     recovery::note_revocation(scope);
     save(scope, &fob);

@@ -5,7 +5,10 @@
 //! it by waiting.
 
 use dctrl_proto::action::{Description, Restricted, Role};
-use dctrl_proto::v1::{MailKind, MemberFreeze, MemberId, MemberUnfreeze, Refusal, SpendingFreeze};
+use dctrl_proto::credential::FIRST_KEY;
+use dctrl_proto::v1::{
+    CredentialOrigin, MailKind, MemberFreeze, MemberId, MemberUnfreeze, Refusal, SpendingFreeze,
+};
 
 use crate::club::fobs;
 use crate::core::caller::Caller;
@@ -15,6 +18,7 @@ use crate::core::money::DAY_MS;
 use crate::core::refuse::precond;
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::identity::credentials::{self, devices};
 use crate::identity::members::limits::{self, PerDay};
 use crate::identity::{club_records, members};
 use crate::jobs::email;
@@ -40,7 +44,7 @@ fn blocks_key(view: &View<'_>, caller: &Caller, action: &Description) -> Result<
     let is_harmless = match action.name {
         "person.set" | "membership.end" | "contract.notice" => false,
         _ => {
-            action.is_open_to(Restricted::EverydayKey)
+            action.accepts(CredentialOrigin::Email)
                 || action.is_open_to(Restricted::SuspendedWithAnyKey)
                 || !action.signers.contains(&Role::Member)
         }
@@ -76,6 +80,9 @@ pub(crate) fn begin(scope: &mut Scope<'_>, caller: &Caller) {
     freeze.ends_ms = 0;
     save(scope, &member.id, Some(freeze));
     requests::cancel(scope, &member.id);
+    if caller.limits.is_none() {
+        devices::suspect_former_keys(scope, member, &caller.key);
+    }
     fobs::authority::device_lost(scope, &member.id);
 }
 
@@ -89,6 +96,7 @@ pub(crate) fn end(scope: &mut Scope<'_>, member_id: &MemberId) {
 /// The operators have replaced a member's keys, whether or not those were frozen first.
 pub(crate) fn keys_replaced(scope: &mut Scope<'_>, member_id: &MemberId) {
     end(scope, member_id);
+    credentials::forget(scope, FIRST_KEY, member_id);
     fobs::authority::device_lost(scope, member_id);
 }
 

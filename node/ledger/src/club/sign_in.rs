@@ -19,6 +19,7 @@ use crate::identity::members;
 pub(crate) static FEATURE: Feature = Feature {
     name: "sign_in",
     actions: actions![EverydaySet, KeyIssue, PasskeyAdd, PasskeySignIn],
+    credentials: &[&authority::KIND],
     ..Feature::NONE
 };
 

@@ -24,6 +24,7 @@ use crate::core::personal::{PersonalTable, TextUse, VisitText};
 use crate::core::tables;
 
 pub(super) use assignment::{booking_undone, require_unreversed};
+pub(super) use claims::OPEN_CLAIMS;
 pub(super) use payments::has_return;
 
 /// By club, day and id.

@@ -4,6 +4,8 @@
 //! when they leave, without anything having to be deleted.
 
 use dctrl_proto::action::Payload;
+use dctrl_proto::credential::CALENDAR;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     Booking, CalendarAllow, CalendarFeed, CalendarSet, Club, MemberId, Promise, Refusal, SiteId,
@@ -15,6 +17,7 @@ use crate::club::{clubs, workshop::query as workshop};
 use crate::community::tasks;
 use crate::core::audience::{Audience, Circle, Whose};
 use crate::core::caller::Caller;
+use crate::core::credential::Kind;
 use crate::core::feature::Feature;
 use crate::core::keys::text;
 use crate::core::personal::PersonalTable;
@@ -24,6 +27,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, recovery, tables};
 use crate::identity::club_records;
+use crate::identity::credentials::{self, Maker};
 use crate::identity::members::limits;
 use crate::identity::sites::rights;
 
@@ -50,6 +54,15 @@ pub(crate) static FEATURE: Feature = Feature {
         search: None,
         data_copy: DataCopy::IfNamed,
     }],
+    credentials: &[&Kind {
+        name: CALENDAR,
+        end: |scope, it| {
+            if let Some(feed) = tables::read(scope, &text(FEEDS, &it.id)) {
+                remove(scope, feed);
+            }
+        },
+        ..Kind::DEFAULT
+    }],
     personal: &[PersonalTable {
         table: FEEDS,
         texts: |_, _, value, _| value.to_vec(),
@@ -67,15 +80,17 @@ fn record(it: CalendarFeed) -> RecordEvent {
     RecordEvent::new("calendar-feed", Event::CalendarFeed(it))
 }
 
+fn row(it: &CalendarFeed) -> String {
+    format!("{}/{}/{}", it.member_id, it.site_id, it.tool_id)
+}
+
 fn key(it: &CalendarFeed) -> Vec<u8> {
-    text(
-        FEEDS,
-        &format!("{}/{}/{}", it.member_id, it.site_id, it.tool_id),
-    )
+    text(FEEDS, &row(it))
 }
 
 fn remove(scope: &mut Scope<'_>, mut it: CalendarFeed) {
     scope.delete(key(&it));
+    credentials::forget(scope, CALENDAR, &row(&it));
     it.removed = true;
     scope.emit_record(record(it));
 }
@@ -117,6 +132,7 @@ pub fn calendar(state: &dyn StateRead, id: &MemberId, token_digest: &[u8]) -> Op
     let own = text(FEEDS, &format!("{id}/"));
     let feed =
         tables::rows(state, &own).find(|it: &CalendarFeed| it.token_digest == token_digest)?;
+    credentials::counts(state, CALENDAR, &row(&feed)).then_some(())?;
     let tool = require_readable(state, &feed).ok()?;
     let (mut bookings, mut tasks) = (Vec::new(), Vec::new());
     if tool.is_none() {
@@ -192,7 +208,7 @@ impl Action for CalendarSet {
         Ok(feed)
     }
 
-    fn execute(self, feed: CalendarFeed, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, feed: CalendarFeed, scope: &mut Scope<'_>, caller: &Caller) -> String {
         if scope.get(&key(&feed)).is_some() {
             recovery::note_revocation(scope);
         }
@@ -200,6 +216,9 @@ impl Action for CalendarSet {
             remove(scope, feed);
         } else {
             scope.put(key(&feed), &feed);
+            if scope.has(Change::Credentials) {
+                credentials::derive(scope, &Maker::of(caller), CALENDAR, &row(&feed));
+            }
             scope.emit_record(record(feed));
         }
         self.site_id.into()

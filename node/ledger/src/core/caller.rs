@@ -6,7 +6,7 @@ use dctrl_proto::action::{Description, Role};
 use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    KeyLimits, KeyOrigin, MachineId, Member, MemberId, MemberStatus, Refusal, SignedAction,
+    CredentialOrigin, KeyLimits, MachineId, Member, MemberId, MemberStatus, Refusal, SignedAction,
 };
 
 use crate::StateRead;
@@ -127,8 +127,8 @@ pub(crate) struct Caller {
     pub(crate) key: [u8; 32],
     /// The limits on that key, if it has any.
     pub(crate) limits: Option<KeyLimits>,
-    /// Whether it is an everyday key, which was added through an email link or by staff.
-    pub(crate) is_everyday: bool,
+    /// Who could be holding that key, if it is a member's.
+    pub(crate) origin: CredentialOrigin,
     /// The original signed action, for features that store it as proof.
     pub(crate) signed: Rc<SignedAction>,
 }
@@ -152,8 +152,7 @@ impl Caller {
             _ => None,
         };
         let limits = member.as_ref().and_then(|one| limits(one, &envelope.key));
-        let mut keys = member.iter().flat_map(|one| &one.keys);
-        let is_everyday = keys.any(|one| one.key == envelope.key && one.is_everyday());
+        let origin = (member.as_ref()).map(|one| one.origin_of(&envelope.key));
         let is_suspended_locally = member.as_ref().is_some_and(|one| {
             one.status() != MemberStatus::Active
                 && state
@@ -168,7 +167,7 @@ impl Caller {
             member,
             key: envelope.key,
             limits,
-            is_everyday,
+            origin: origin.unwrap_or_default(),
             signed: Rc::clone(&envelope.signed),
         })
     }
@@ -227,9 +226,29 @@ impl Caller {
         })
     }
 
+    /// Whether it is an everyday key, which was added through an email link or by staff.
+    pub(crate) fn is_everyday(&self) -> bool {
+        self.origin.is_everyday()
+    }
+
+    /// Refuses a member's key whose origin the action does not accept.
+    pub(crate) fn require_origin(&self, action: &Description) -> Result<(), Refusal> {
+        ensure(self.member.is_none() || action.accepts(self.origin), || {
+            denied(match self.origin {
+                CredentialOrigin::Program => reason!("key.limited/program"),
+                _ => reason!("key.everyday/staff"),
+            })
+        })
+    }
+
+    /// Protocol version 3 does not tell a staff key from an email key before an action's guard.
+    pub(crate) fn require_no_staff_key(&self) -> Result<(), Refusal> {
+        self.require_own_key_unless(!self.is_from_staff())
+    }
+
     /// Refuses an everyday key unless the request counts as everyday use.
     pub(crate) fn require_own_key_unless(&self, is_everyday_use: bool) -> Result<(), Refusal> {
-        ensure(!self.is_everyday || is_everyday_use, || {
+        ensure(!self.is_everyday() || is_everyday_use, || {
             denied(reason!("key.everyday"))
         })
     }
@@ -249,8 +268,7 @@ impl Caller {
 
     /// Whether the signing key was added by staff.
     pub(crate) fn is_from_staff(&self) -> bool {
-        let mut keys = self.member.iter().flat_map(|one| &one.keys);
-        keys.any(|one| one.key == self.key && one.origin() == KeyOrigin::Staff)
+        self.origin == CredentialOrigin::Staff
     }
 
     /// Runs the `blocks_action` hooks, which restrict what members of other federations may sign.

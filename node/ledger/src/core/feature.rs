@@ -16,6 +16,7 @@ use dctrl_proto::v1::{
 use crate::StateRead;
 use crate::core::audit::{ChangedRow, Findings, Sums};
 use crate::core::caller::Caller;
+use crate::core::credential::{Announcement, Kind};
 use crate::core::deadlines::Queue;
 use crate::core::genesis::Problems;
 use crate::core::index::Derived;
@@ -41,6 +42,8 @@ pub(crate) struct Feature {
     pub(crate) actions: &'static [ActionKind],
     /// Which of its records are published as events.
     pub(crate) records: &'static [Source],
+    /// The kinds of credentials that it hands out.
+    pub(crate) credentials: &'static [&'static Kind],
     /// Its tables that can describe a person.
     pub(crate) personal: &'static [PersonalTable],
     /// Its tables whose rows can be proved present or absent against the state digest.
@@ -103,8 +106,8 @@ pub(crate) struct Feature {
     pub(crate) site_removed: fn(&mut Scope<'_>, &SiteId),
     /// The node with this name has lost its seat. Another node may have the name already.
     pub(crate) node_removed: fn(&mut Scope<'_>, &str),
-    /// What a right rested on has gone. Takes its kind and id, as in `identity::grants`.
-    pub(crate) grant_ended: fn(&mut Scope<'_>, &str, &str),
+    /// Something has happened that people have to hear of by email.
+    pub(crate) announce: fn(&mut Scope<'_>, &Announcement<'_>),
     /// A member's data at some sites was erased.
     pub(crate) member_erased: fn(&mut Scope<'_>, &MemberId, &Reaches<'_>),
     /// Somebody has changed a member's roles, status or details, which belongs in their history.
@@ -223,6 +226,7 @@ impl Feature {
         migrations: &[],
         actions: &[],
         records: &[],
+        credentials: &[],
         personal: &[],
         provable: &[],
         deadlines: &[],
@@ -253,7 +257,7 @@ impl Feature {
         member_left_site: |_, _, _| {},
         site_removed: |_, _| {},
         node_removed: |_, _| {},
-        grant_ended: |_, _, _| {},
+        announce: |_, _| {},
         member_erased: |_, _, _| {},
         member_changed: |_, _| {},
         site_created: |_, _| {},

@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use dctrl_proto::action::{Description, Payload, Restricted};
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::Refusal;
+use dctrl_proto::v1::{CredentialOrigin, Refusal};
 
 use crate::StateRead;
 use crate::core::caller::{Caller, Principal};
@@ -133,8 +134,16 @@ impl ActionKind {
             .try_for_each(|it| (it.blocks_key)(view, caller, self.description))?;
         caller.require_at_home(view, self.description)?;
         caller.require_vote_unless(view, is_open_to(Restricted::Standby))?;
-        caller.require_own_key_unless(is_open_to(Restricted::EverydayKey))?;
+        caller.require_own_key_unless(self.description.accepts(CredentialOrigin::Email))?;
+        self.require_role(caller, view)?;
+        match view.has(Change::Credentials) {
+            true => caller.require_origin(self.description),
+            false => Ok(()),
+        }
+    }
 
+    fn require_role(&self, caller: &Caller, view: &View<'_>) -> Result<(), Refusal> {
+        let is_open_to = |signer| self.description.is_open_to(signer);
         if is_open_to(Restricted::SuspendedWithAnyKey) {
             caller.require_role(self.description.signers)?;
             return caller.require_in_time(view.time_ms);

@@ -34,12 +34,24 @@ pub fn decode<M: Message + Default>(
     M::decode(stripped.as_deref().unwrap_or(bytes)).map_err(|_| Malformed)
 }
 
-/// Whether `protocol_version` would drop a field that the newest version reads.
+/// Whether `protocol_version` would drop a field that the newest version needs.
 pub(crate) fn has_later_fields(name: &str, bytes: &[u8], protocol_version: u32) -> bool {
-    let Ok(Some(kept)) = known_fields(name, bytes, protocol_version) else {
-        return false;
+    check(SCHEMA.named(name), bytes, protocol_version).is_ok_and(|it| it.has_later)
+}
+
+fn check<'a>(
+    layout: &Layout,
+    bytes: &'a [u8],
+    protocol_version: u32,
+) -> Result<Check<'a>, Malformed> {
+    let mut check = Check {
+        reader: Reader(bytes),
+        protocol_version,
+        has_unknown: false,
+        has_later: false,
     };
-    known_fields(name, bytes, NEWEST).is_ok_and(|newest| newest != Some(kept))
+    check.fields(layout, 0, DEPTH_MAX)?;
+    Ok(check)
 }
 
 /// Checks the bytes. If they have fields that the version does not know, returns a copy without.
@@ -49,15 +61,8 @@ fn known_fields(
     protocol_version: u32,
 ) -> Result<Option<Vec<u8>>, Malformed> {
     let layout = SCHEMA.named(name);
-    let mut check = Check {
-        reader: Reader(bytes),
-        protocol_version,
-        has_unknown: false,
-    };
-    check.fields(layout, 0, DEPTH_MAX)?;
-    let stripped = check
-        .has_unknown
-        .then(|| strip(layout, bytes, protocol_version));
+    let has_unknown = check(layout, bytes, protocol_version)?.has_unknown;
+    let stripped = has_unknown.then(|| strip(layout, bytes, protocol_version));
     stripped.transpose()
 }
 
@@ -67,6 +72,7 @@ struct Check<'a> {
     reader: Reader<'a>,
     protocol_version: u32,
     has_unknown: bool,
+    has_later: bool,
 }
 
 impl Check<'_> {
@@ -76,6 +82,9 @@ impl Check<'_> {
             let (number, wire_type) = self.reader.key()?;
             let Some(field) = layout.field(number, self.protocol_version) else {
                 self.has_unknown = true;
+                self.has_later |= layout
+                    .field(number, NEWEST)
+                    .is_some_and(|it| !it.is_optional);
                 self.reader.skip(number, wire_type, depth)?;
                 continue;
             };

@@ -5,16 +5,18 @@
 mod actions;
 pub(crate) mod query;
 
-use dctrl_proto::v1::ApiKey;
+use dctrl_proto::credential::API_KEY;
+use dctrl_proto::v1::{ApiKey, Credential, SiteId};
 
 use crate::StateRead;
+use crate::core::credential::{Fate, Kind};
 use crate::core::deadlines::Queue;
 use crate::core::feature::Feature;
 use crate::core::index::{Derived, Index};
 use crate::core::keys::text;
 use crate::core::scope::Scope;
 use crate::core::{recovery, tables};
-use crate::identity::grants::{self, API_KEY};
+use crate::identity::credentials;
 use crate::identity::responsibility::quota::Quota;
 
 /// By site and id.
@@ -41,7 +43,16 @@ pub(crate) static FEATURE: Feature = Feature {
     derived: &[Derived::Index(&BY_CREDENTIAL), Derived::Index(&BY_SITE)],
     actions: actions![ApiKeyCreate, ApiKeyReport, ApiKeyRevoke],
     deadlines: &[&EXPIRY],
-    grant_ended,
+    credentials: &[&Kind {
+        name: API_KEY,
+        fate: Fate::Stops(|scope, it, _| follow_review(scope, it)),
+        end: |scope, it| {
+            if let Some(key) = key_of(scope, it) {
+                remove(scope, &key);
+            }
+        },
+        ..Kind::DEFAULT
+    }],
     ..Feature::NONE
 };
 
@@ -75,7 +86,7 @@ fn row(site_id: &str, id: &str) -> String {
     format!("{site_id}/{id}")
 }
 
-fn grant_id(key: &ApiKey, site_id: &str) -> String {
+fn credential_id(key: &ApiKey, site_id: &str) -> String {
     format!("{}/{}/{site_id}", key.site_id, key.id)
 }
 
@@ -94,7 +105,7 @@ fn note_change(scope: &mut Scope<'_>) {
 fn remove(scope: &mut Scope<'_>, key: &ApiKey) {
     let row = row(&key.site_id, &key.id);
     for site_id in key.site_ids() {
-        grants::forget(scope, API_KEY, &grant_id(key, site_id));
+        credentials::forget(scope, API_KEY, &credential_id(key, site_id));
     }
     scope.delete(text(KEYS, &row));
     scope.delete_if_present(text(USED, &row));
@@ -104,10 +115,21 @@ fn remove(scope: &mut Scope<'_>, key: &ApiKey) {
     note_change(scope);
 }
 
-fn grant_ended(scope: &mut Scope<'_>, kind: &str, id: &str) {
-    if kind == API_KEY
-        && let Some(key) = id.rsplit_once('/').and_then(|(row, _)| find(scope, row))
-    {
-        remove(scope, &key);
+fn key_of(state: &dyn StateRead, it: &Credential) -> Option<ApiKey> {
+    find(state, it.id.rsplit_once('/')?.0)
+}
+
+/// Whether each of its sites has somebody who stands behind it.
+fn counts(state: &dyn StateRead, key: &ApiKey) -> bool {
+    let counts =
+        |site_id: &SiteId| credentials::counts(state, API_KEY, &credential_id(key, site_id));
+    key.site_ids().all(counts)
+}
+
+fn follow_review(scope: &mut Scope<'_>, it: &Credential) {
+    if let Some(mut key) = key_of(scope, it) {
+        key.is_stopped = !counts(scope, &key);
+        scope.put(text(KEYS, &row(&key.site_id, &key.id)), &key);
+        note_change(scope);
     }
 }

@@ -1,9 +1,11 @@
 //! Stops webhooks and releases when the people behind them lose their role, and takes add-ons off
 //! a removed node.
 
+use dctrl_proto::credential::{PUBLISHER, WEBHOOK};
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{Addon, AddonHealth, MemberId, Webhook};
+use dctrl_proto::v1::{Addon, AddonHealth, Credential, CredentialOrigin, Doubt, Webhook};
 
+use crate::core::credential::{Fate, Kind};
 use crate::core::feature::Feature;
 use crate::core::index::{Derived, Index};
 use crate::core::keys::text;
@@ -11,7 +13,7 @@ use crate::core::migration::Migration;
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::hosting::{addons, webhooks};
-use crate::identity::grants::{self, Grant, PUBLISHER, WEBHOOK};
+use crate::identity::credentials::{self, Maker, by_role};
 use crate::identity::responsibility;
 use crate::identity::sites::rights;
 use crate::jobs::email::officers;
@@ -24,7 +26,23 @@ pub(crate) static FEATURE: Feature = Feature {
     tables: &[&[UNPUBLISHED]],
     derived: &[Derived::Index(&BY_NODE)],
     migrations: &[&EXISTING_WEBHOOKS, &EXISTING_ADDONS],
-    grant_ended,
+    credentials: &[
+        &Kind {
+            name: PUBLISHER,
+            end: |scope, it| scope.put_bytes(text(UNPUBLISHED, &it.id), &[]),
+            ..Kind::DEFAULT
+        },
+        &Kind {
+            name: WEBHOOK,
+            fate: Fate::Stops(switch_webhook),
+            end: |scope, it| {
+                if let Some(hook) = tables::read(scope, &text(webhooks::WEBHOOKS, &it.id)) {
+                    remove_webhook(scope, &hook);
+                }
+            },
+            ..Kind::DEFAULT
+        },
+    ],
     node_removed,
     ..Feature::NONE
 };
@@ -44,8 +62,8 @@ static EXISTING_WEBHOOKS: Migration = Migration {
         let mut managers = rights::holders(&scope.view(), &hook.site_id, Permission::Manage);
         let responsible = managers.take(&responsibility::for_site(scope, &hook.site_id));
         if let Some(by) = responsible.or_else(|| managers.pop_first()) {
-            let grant = Grant::by_member(&hook.site_id, &by, Permission::Manage);
-            grants::adopt(scope, WEBHOOK, &row(&hook.site_id, &hook.id), &grant);
+            let it = by_role(&hook.site_id, &by, Permission::Manage);
+            credentials::adopt(scope, WEBHOOK, &row(&hook.site_id, &hook.id), it);
         }
     },
 };
@@ -66,20 +84,28 @@ fn row(site_id: &str, id: &str) -> String {
 }
 
 /// Lets a webhook rest on the role of the member who has chosen its receiver.
-pub(super) fn record_webhook(scope: &mut Scope<'_>, hook: &Webhook, by: &MemberId) {
-    let grant = Grant::by_member(&hook.site_id, by, Permission::Manage);
-    grants::save(scope, WEBHOOK, &row(&hook.site_id, &hook.id), &grant);
+pub(super) fn record_webhook(scope: &mut Scope<'_>, hook: &Webhook, maker: &Maker) {
+    let it = Credential {
+        origin: CredentialOrigin::Program.into(),
+        label: hook.id.clone(),
+        ..by_role(&hook.site_id, &maker.id, Permission::Manage)
+    };
+    credentials::record(scope, WEBHOOK, &row(&hook.site_id, &hook.id), maker, it);
 }
 
 /// Whoever resumes a webhook that has lost its owner takes it over.
-pub(super) fn resume_webhook(scope: &mut Scope<'_>, hook: &Webhook, by: &MemberId) {
-    if grants::find(scope, WEBHOOK, &row(&hook.site_id, &hook.id)).is_none() {
-        record_webhook(scope, hook, by);
+pub(super) fn resume_webhook(scope: &mut Scope<'_>, hook: &Webhook, maker: &Maker) {
+    let before = credentials::find(scope, WEBHOOK, &row(&hook.site_id, &hook.id));
+    if before.is_none_or(|it| it.doubt() != Doubt::None) {
+        record_webhook(scope, hook, maker);
     }
 }
 
-pub(super) fn forget_webhook(scope: &mut Scope<'_>, hook: &Webhook) {
-    grants::forget(scope, WEBHOOK, &row(&hook.site_id, &hook.id));
+pub(super) fn remove_webhook(scope: &mut Scope<'_>, hook: &Webhook) {
+    let row = row(&hook.site_id, &hook.id);
+    scope.delete(text(webhooks::WEBHOOKS, &row));
+    webhooks::QUOTA.release(scope, &row);
+    credentials::forget(scope, WEBHOOK, &row);
 }
 
 /// Lets a publisher's right rest on their admin role or membership at the site, if they have one.
@@ -88,18 +114,20 @@ pub(super) fn record_publisher(scope: &mut Scope<'_>, addon: &Addon) {
     let (site_id, by) = (&addon.site_id, &addon.publisher_id);
     let mut permissions = [Permission::Read, Permission::Tab].into_iter();
     if let Some(permission) = permissions.find(|one| rights::has(scope, by, site_id, *one)) {
-        grants::save(
+        let it = by_role(site_id, by, permission);
+        credentials::record(
             scope,
             PUBLISHER,
             &row(site_id, &addon.id),
-            &Grant::by_member(site_id, by, permission),
+            &Maker::named(by),
+            it,
         );
     }
 }
 
 pub(super) fn forget_publisher(scope: &mut Scope<'_>, addon: &Addon) {
     let row = row(&addon.site_id, &addon.id);
-    grants::forget(scope, PUBLISHER, &row);
+    credentials::forget(scope, PUBLISHER, &row);
     scope.delete_if_present(text(UNPUBLISHED, &row));
 }
 
@@ -107,20 +135,26 @@ pub(super) fn forget_publisher(scope: &mut Scope<'_>, addon: &Addon) {
 pub(super) fn has_publisher(view: &View<'_>, addon: &Addon) -> bool {
     let row = row(&addon.site_id, &addon.id);
     view.state.get(&text(UNPUBLISHED, &row)).is_none()
-        && !grants::has_ended(view.state, PUBLISHER, &row)
+        && credentials::counts(view.state, PUBLISHER, &row)
 }
 
-fn grant_ended(scope: &mut Scope<'_>, kind: &str, row: &str) {
-    if kind == PUBLISHER {
-        scope.put_bytes(text(UNPUBLISHED, row), &[]);
-    } else if kind == WEBHOOK
-        && let Some(mut hook) = tables::read::<Webhook>(scope, &text(webhooks::WEBHOOKS, row))
-    {
-        hook.paused = true;
-        "the member who set it up no longer manages the site".clone_into(&mut hook.trouble);
+fn switch_webhook(scope: &mut Scope<'_>, it: &Credential, is_on: bool) {
+    let Some(mut hook) = tables::read::<Webhook>(scope, &text(webhooks::WEBHOOKS, &it.id)) else {
+        return;
+    };
+    hook.paused = !is_on;
+    if is_on {
+        hook.trouble.clear();
+        webhooks::renew(&mut hook);
+    } else {
+        let why = match it.doubt() {
+            Doubt::Device => "the device on which it was set up is lost",
+            _ => "the member who set it up no longer manages the site",
+        };
+        why.clone_into(&mut hook.trouble);
         officers::webhook_paused(scope, &hook);
-        webhooks::save(scope, hook);
     }
+    webhooks::save(scope, hook);
 }
 
 fn node_removed(scope: &mut Scope<'_>, name: &str) {

@@ -56,6 +56,7 @@ pub(crate) static FEATURE: Feature = Feature {
             data_copy: DataCopy::IfNamed,
         },
     ],
+    credentials: &[&apps::KIND],
     personal: &[
         PersonalTable::of_texts(APPS, group_names),
         PersonalTable {

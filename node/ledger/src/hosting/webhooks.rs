@@ -104,7 +104,7 @@ fn ring(state: &dyn StateRead, hook: &Webhook) -> Vec<String> {
 }
 
 /// An operator has changed it: it is tried at once, but not while a node may still be sending.
-fn renew(hook: &mut Webhook) {
+pub(super) fn renew(hook: &mut Webhook) {
     hook.failures = 0;
     if !hook.taken {
         hook.turn += 1;

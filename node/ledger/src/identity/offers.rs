@@ -1,4 +1,5 @@
-//! Offers: a role, a club membership, credit or the move of a machine that waits for a member's consent.
+//! Offers: a role, a club membership, credit, custody or the move of a machine that waits for a member's
+//! consent.
 //!
 //! The action that would have made the change makes the offer. `offer.accept` is in
 //! `club::clubs`, which can carry out all kinds.
@@ -8,6 +9,7 @@ mod decline;
 use dctrl_proto::consent::Pending;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{MachineId, MemberId, Offer, Refusal, SiteId};
+use ring::digest::{SHA256, digest};
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Whose};
@@ -72,6 +74,7 @@ fn record(mut offer: Offer) -> RecordEvent {
 
 fn row(offer: &Offer) -> String {
     let subject = match (&offer.membership, &offer.machine_id) {
+        _ if !offer.node.is_empty() => format!("node/{}", offer.node),
         _ if offer.limits.is_some() => format!("limits/{}", offer.offered_by),
         (Some(_), _) => "club".to_owned(),
         (None, id) if *id == MachineId::NONE => "roles".to_owned(),
@@ -99,10 +102,20 @@ pub(crate) fn find(
     all.find(|offer| offer.id == id).ok_or_else(unknown)
 }
 
+/// One action can ask an operator for several nodes, so the node goes into the id.
+fn id(caller: &Caller, offer: &Offer) -> String {
+    let fresh = ids::fresh('o', caller);
+    if offer.node.is_empty() {
+        return fresh;
+    }
+    let hash = digest(&SHA256, format!("{fresh}/{}", offer.node).as_bytes());
+    format!("o{}", hex::encode(&hash.as_ref()[..8]))
+}
+
 /// Completes an offer that the signer is about to make, or refuses one too many.
 pub(crate) fn prepare(view: &View<'_>, caller: &Caller, offer: Offer) -> Result<Offer, Refusal> {
     let offer = Offer {
-        id: ids::fresh('o', caller),
+        id: id(caller, &offer),
         offered_by: caller.member_id()?.clone(),
         expires_at_ms: view.time_ms + VALID_MS,
         ..offer

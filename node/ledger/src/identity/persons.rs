@@ -7,7 +7,9 @@ mod actions {
     pub(super) mod share;
 }
 pub(crate) mod addresses;
+pub(crate) mod consent;
 pub(crate) mod custodians;
+pub(crate) mod earlier;
 pub(crate) mod holders;
 pub(crate) mod query;
 
@@ -24,7 +26,7 @@ use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::{club_records, members};
 
-pub(crate) use actions::set::{change_club, keep_sealed, require_sealed};
+pub(crate) use actions::set::{Writer, change_club, keep_sealed, require_sealed};
 
 pub(crate) const PERSONS: &[u8] = b"person/";
 const CUSTODIANS: &[u8] = b"keeper/";

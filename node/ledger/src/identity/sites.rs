@@ -12,6 +12,7 @@ mod actions {
 }
 pub(crate) mod groups;
 pub(crate) mod keys;
+pub(crate) mod offices;
 pub(crate) mod people;
 pub(crate) mod query;
 pub(crate) mod records;

@@ -12,6 +12,7 @@ mod actions {
 mod keys;
 pub(crate) mod officers;
 pub(crate) mod query;
+pub(crate) mod security;
 mod turn;
 
 use dctrl_proto::v1::{MailKind, MailState, MemberId, MemberMail, Person, Refusal, SiteId};
@@ -119,23 +120,32 @@ pub(crate) fn enqueue(
     if !persons::person(scope, member_id).gets(kind) {
         return 0;
     }
-    let (id, time_ms) = (
-        tables::read(scope, keys::NUMBER).unwrap_or(0) + 1,
-        scope.time_ms(),
-    );
+    let email = new(scope, member_id, site_id, kind, about);
+    let id = email.id;
+    start(scope, email);
+    id
+}
+
+/// An email with the next id.
+fn new(
+    scope: &mut Scope<'_>,
+    member_id: &MemberId,
+    site_id: &SiteId,
+    kind: MailKind,
+    about: &str,
+) -> MemberMail {
+    let id = tables::read(scope, keys::NUMBER).unwrap_or(0) + 1;
     scope.put(keys::NUMBER.to_vec(), &id);
-    let email = MemberMail {
+    MemberMail {
         id,
         member_id: member_id.to_owned(),
         site_id: site_id.to_owned(),
         kind: kind.into(),
         about: about.to_owned(),
         height: scope.height(),
-        time_ms,
+        time_ms: scope.time_ms(),
         ..MemberMail::default()
-    };
-    start(scope, email);
-    id
+    }
 }
 
 /// Puts an email into its queue, and restarts its sending deadline.
@@ -209,7 +219,7 @@ fn save(scope: &mut Scope<'_>, email: &MemberMail) {
 
 fn end(scope: &mut Scope<'_>, email: MemberMail, state: MailState) {
     let person = persons::person(scope, &email.member_id);
-    if state == MailState::Bounced && person.version == email.version {
+    if state == MailState::Bounced && person.version == email.version && email.former_version == 0 {
         persons::save(
             scope,
             &Person {
@@ -217,6 +227,9 @@ fn end(scope: &mut Scope<'_>, email: MemberMail, state: MailState) {
                 ..person
             },
         );
+    }
+    if state != MailState::Failed {
+        security::release(scope, &email);
     }
     ends_after(scope, email.id, KEPT_MS);
     save(
@@ -233,8 +246,9 @@ fn expire(scope: &mut Scope<'_>, id: &str) {
     let email = tables::must(find(scope, id.parse().expect("a mail's id is a number")));
     let was_down = was_down(scope);
     if email.state() != MailState::Waiting
-        || !persons::person(scope, &email.member_id).gets(email.kind())
+        || !persons::person(scope, &email.member_id).can_get(&email)
     {
+        security::release(scope, &email);
         remove(scope, email.id);
     } else if was_down {
         ends_after(scope, email.id, 2 * DAY_MS);

@@ -31,6 +31,8 @@ use dctrl_proto::v1::{
 use serde_json::{Value, json};
 
 use crate::common::{Federation, NODES, OPERATOR};
+use crate::servers::server_key;
+use crate::sites::OTTO;
 use crate::sites::two_sites;
 
 pub(crate) const HOUR: u64 = 3_600_000;
@@ -83,7 +85,21 @@ impl Federation {
         assert_eq!(self.says(seed, name, &json), "", "{name} {json}");
     }
 
+    /// Olga runs the first two nodes. The others are hers too, unless Otto is there.
+    fn name_operators(&mut self) {
+        let has_otto = query::member(&self.state, &"otto".into()).is_some();
+        for (index, node) in NODES.into_iter().enumerate() {
+            let seed = if has_otto && index > 1 {
+                OTTO
+            } else {
+                OPERATOR
+            };
+            self.does(node, "server_key.set", server_key(self, node, seed));
+        }
+    }
+
     pub(crate) fn announce(&mut self) {
+        self.name_operators();
         for (node, seed) in (0..).zip(NODES) {
             self.does(
                 seed,

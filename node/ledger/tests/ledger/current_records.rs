@@ -100,6 +100,7 @@ fn name(event: &Event) -> Option<String> {
         Event::Booking(it) => format!("{}/{}", it.tool_id, it.from_ms),
         Event::ToolMonth(it) => format!("{}/{}", it.tool_id, it.month),
         Event::CardAccount(it) => it.site_id.into(),
+        Event::Credential(it) => it.name(),
         Event::SavedCard(it) => format!("{}/{}", it.site_id, it.member_id),
         Event::ToolAgent(it) => it.machine_id.into(),
         Event::Space(it) => it.site_id.into(),

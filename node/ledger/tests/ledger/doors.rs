@@ -31,7 +31,7 @@ fn rules(more: Value) -> Value {
 }
 
 /// The hall's workshop has a door, and Bob has fob 1.
-fn hall() -> Federation {
+pub(crate) fn hall() -> Federation {
     let mut all = club();
     all.does(
         OPERATOR,
@@ -65,7 +65,7 @@ fn list(all: &Federation) -> DoorList {
 
 /// At once for an access request, and two seconds later on the list.
 #[track_caller]
-fn expect(all: &mut Federation, number: u128, verdict: Verdict) {
+pub(crate) fn expect(all: &mut Federation, number: u128, verdict: Verdict) {
     all.does(
         DOOR,
         "door.knock",

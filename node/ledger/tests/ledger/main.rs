@@ -16,6 +16,7 @@ mod common;
 mod connections;
 mod contracts;
 mod costs;
+mod credentials;
 mod current_records;
 mod deadlines;
 mod decisions;

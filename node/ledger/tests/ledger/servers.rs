@@ -18,7 +18,7 @@ const DAY: u64 = 24 * HOUR;
 /// The key that Olga's server keeps for her.
 const ON_SERVER: u8 = 77;
 
-fn server_key(all: &Federation, node: u8, seed: u8) -> Value {
+pub(crate) fn server_key(all: &Federation, node: u8, seed: u8) -> Value {
     let key = Key::new(seed);
     let proof = key.sign(&key_proof_bytes(
         &query::meta(&all.state).cluster,

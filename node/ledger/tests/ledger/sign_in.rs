@@ -4,12 +4,12 @@
 mod applications;
 mod freeze;
 mod misuse;
-mod passkeys;
+pub(crate) mod passkeys;
 mod recovery;
 
-use dctrl_proto::action::{ACTIONS, Restricted, Role};
+use dctrl_proto::action::{ACTIONS, Role};
 use dctrl_proto::member_key::invitation_proof_bytes;
-use dctrl_proto::v1::{MailKind, Outcome, SignedAction};
+use dctrl_proto::v1::{CredentialOrigin, MailKind, Outcome, SignedAction};
 use serde_json::{Value, json};
 
 use crate::accounts::{fridge::bars, of_bob};
@@ -21,7 +21,7 @@ use crate::sites::{BOB, OTTO, grant, reader_of};
 const PHONE: u8 = 70;
 const TABLET: u8 = 71;
 
-fn public(seed: u8) -> String {
+pub(crate) fn public(seed: u8) -> String {
     hex::encode(Key::new(seed).public())
 }
 
@@ -31,12 +31,12 @@ impl Federation {
     }
 
     /// A link that was asked for just now is opened at a node, or staff help.
-    fn issue(&mut self, signer: u8, member_id: &str, key: u8) -> String {
+    pub(crate) fn issue(&mut self, signer: u8, member_id: &str, key: u8) -> String {
         self.wait(1);
         self.says(signer, "key.issue", &self.link(member_id, key))
     }
 
-    fn can_sign(&mut self, key: u8) -> bool {
+    pub(crate) fn can_sign(&mut self, key: u8) -> bool {
         let choose = json!({"member_id": "bob", "only_essential": true});
         self.admits(key, "mail.choose", &choose).is_ok()
     }
@@ -212,7 +212,7 @@ fn an_everyday_key_signs_nothing_but_everyday_use() {
             .unwrap_or_default()
             .rule;
         // The example of a quote is paid on the chain.
-        let is_allowed = action.is_open_to(Restricted::EverydayKey) && action.name != "vend.quote";
+        let is_allowed = action.accepts(CredentialOrigin::Email) && action.name != "vend.quote";
         assert_eq!(
             rule != "key.everyday",
             is_allowed,

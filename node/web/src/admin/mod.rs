@@ -173,6 +173,15 @@ impl Admin {
             .ok_or_else(|| not_found(t!("admin-this-site-takes-no")))
     }
 
+    /// Refuses to send a club's email from a node that has not agreed to that.
+    pub(crate) fn require_custodian(&self) -> Result<(), Refusal> {
+        let node = self.site().service.gateway().node_name();
+        match self.require_club()?.keepers.contains(&node) {
+            true => Ok(()),
+            false => Err(crate::common::error::invalid(t!("custody-not-here"))),
+        }
+    }
+
     /// Whether the user has a permission at the current site.
     pub(crate) fn can(&self, permission: Permission) -> bool {
         self.has(permission, &self.site_id)

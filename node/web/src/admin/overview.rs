@@ -24,8 +24,8 @@ use crate::{
 const SHOWN_MAX: usize = 8;
 
 register! {
-    member("/start", get(start));
-    member("/desk", get(page)).help("club/admin-pages")
+    member("/start", ANY, get(start));
+    member("/desk", ANY, get(page)).help("club/admin-pages")
         .menu(Group::Top, 10, || t!("menu-overview"), |_| true);
 }
 

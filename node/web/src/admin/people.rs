@@ -7,6 +7,7 @@ use std::{
 };
 
 use dctrl_api::{DirectoryChanges, DirectoryEntry};
+use dctrl_proto::calendar::Zone;
 use dctrl_proto::v1::{
     DuesInvoice, Fob, ListNodesRequest, MemberId, MembershipView, PersonalDetails, Refusal,
     SignedSats, SiteAccount, Standing, dctrl_server::Dctrl,
@@ -116,10 +117,9 @@ impl Person {
     }
 
     pub(crate) fn email(&self) -> &str {
-        self.view
-            .details
-            .as_ref()
-            .map_or("", |details| &details.mail)
+        self.view.details.as_ref().map_or("", |it| {
+            it.mail_on(Zone::default().day(dctrl_host::clock::now_ms()))
+        })
     }
 
     /// The open dues, in the club's currency.

@@ -35,11 +35,11 @@ const PATH: &str = "/desk/cards";
 const GUESTS: &str = "guests";
 
 register! {
-    member(PATH, get(page)).help("treasurers/cards").under("/desk/settings")
+    member(PATH, ANY, get(page)).help("treasurers/cards").under("/desk/settings")
         .setting(12, || t!("cards"), || t!("cards-purpose"), may_set_up);
-    member("/desk/do/connect-cards", composed(connect));
-    member("/desk/do/disconnect-cards", composed(disconnect));
-    member("/desk/do/card-webhook", post(set_webhook));
+    member("/desk/do/connect-cards", ANY, composed(connect));
+    member("/desk/do/disconnect-cards", ANY, composed(disconnect));
+    member("/desk/do/card-webhook", OWN, post(set_webhook));
     member_card(6, |admin, person| Box::pin(member_card(admin, person)));
 }
 
@@ -113,7 +113,8 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
                     div class="acts" { (switch_off(&admin, lost)) }
                 }
                 p { (t!("cards-intro")) }
-                @if let Some(why) = obstacle { p class="notice" { (why) } } @else {
+                @if let Some(why) = obstacle { p class="notice" { (why) } }
+                @else if !admin.can(Permission::Manage) { p class="notice" { (t!("cards-operator-connects")) } } @else {
                     ol {
                         li { (t!("cards-step-account", currency = club.currency)) }
                         li { (t!("cards-step-key")) }
@@ -176,12 +177,13 @@ async fn status(
     let content = html! {
         @if let Some(why) = &failure { p class="fault" role="alert" { (why) " " (t!("cards-failure-locks-nobody")) } }
         @if account.account_id.ends_with("_test") { p class="notice" { (t!("cards-test-mode")) } }
+        @if !account.is_on && !admin.can(Permission::Manage) { p class="notice" { (t!("cards-operator-connects")) } }
         p { (t!("cards-account")) ": " code { (account.account_id) } }
         (facts)
         @if admin.terms.is_none() { p { (t!("cards-top-ups-need-balances")) } }
         p { (t!("cards-in-books")) " " a href="/desk/books" { (t!("cards-open-books")) } }
         div class="acts" {
-            @if !account.is_on { (admin.form::<CardSet>(json!(on)).main().inline(&t!("cards-switch-on"))) }
+            @if !account.is_on && admin.can(Permission::Manage) { (admin.form::<CardSet>(json!(on)).main().inline(&t!("cards-switch-on"))) }
             (guests.dialog(&t!("cards-guests-short"), &t!("cards-guests-short"), &t!("common-save")))
             @if can_connect { (replace.dialog(&t!("cards-replace-key"), &t!("cards-replace-key"), &t!("common-save"))) }
             @if account.is_on { (switch_off(admin, account)) }
@@ -269,7 +271,12 @@ async fn connect(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
         .card_account(&club.site_id)
         .await?
         .filter(|it| !it.node.is_empty());
-    let connected = cards.connect(club, &posted.secret("secret")).await?;
+    if before.is_none() {
+        admin.require(Permission::Manage)?;
+    }
+    let connected = cards
+        .connect(club, &admin.member.id, &posted.secret("secret"))
+        .await?;
     let plan = Plan::of(&CardSet {
         site_id: club.site_id.clone(),
         account_id: connected.account_id,
@@ -295,7 +302,7 @@ async fn disconnect(admin: Admin, _: PostedForm) -> Result<Plan, Refusal> {
         return Err(crate::common::error::changed_meanwhile());
     }
     if let Some(cards) = &admin.site().cards {
-        cards.disconnect(&account.site_id).await?;
+        cards.wind_up(&account.site_id).await?;
     }
     let plan = Plan::of(&CardSet {
         node: String::new(),

@@ -28,7 +28,7 @@ use crate::{
 /// The parameter that says that the guest has come back from Stripe.
 pub(crate) const PAID: &str = "card";
 
-register! { public("/pay/{vend}/card", get(come_back).post(pay)); }
+register! { public("/pay/{vend}/card", NONE, get(come_back).post(pay)); }
 
 /// The button that leads to Stripe, if the vend can be paid by card here. `query` begins with `?`.
 pub(crate) fn button(site: &Site, vend: &Vend, query: &str) -> Markup {

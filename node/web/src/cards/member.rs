@@ -30,8 +30,8 @@ const DUES_PATH: &str = "/me/dues";
 const AMOUNT_MAX: u64 = 99_999_999;
 
 register! {
-    member("/me/card/{site}/{purpose}", get(start_again).post(pay)).under("/me");
-    member("/me/card/{site}/{purpose}/done", get(come_back));
+    member("/me/card/{site}/{purpose}", ANY, get(start_again).post(pay)).under("/me");
+    member("/me/card/{site}/{purpose}/done", ANY, get(come_back));
     section(MyPage::Club, 70, |user| Box::pin(donation(user)));
 }
 

@@ -26,7 +26,7 @@ use crate::{
 
 const WEBHOOK_PATH: &str = "/hooks/stripe";
 
-register! { public("/hooks/stripe/{site}", post(webhook)); }
+register! { public("/hooks/stripe/{site}", NONE, post(webhook)); }
 
 impl Site {
     fn cards(&self) -> Result<&Cards, Refusal> {

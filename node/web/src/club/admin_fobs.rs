@@ -36,9 +36,9 @@ use crate::{
 const UNKNOWN_MAX: usize = 5;
 
 register! {
-    member("/desk/fobs", get(page)).help("club/fobs")
+    member("/desk/fobs", ANY, get(page)).help("club/fobs")
         .menu(Group::Access, 20, || t!("menu-fobs"), |it| it.can(Permission::Read));
-    member("/desk/do/fob", composed(give_by_number));
+    member("/desk/do/fob", ANY, composed(give_by_number));
 }
 
 /// The fobs that the current site has given out.

@@ -59,8 +59,8 @@ const OPTIONAL: [&str; 6] = [
 ];
 
 register! {
-    public("/club/{site}/apply", get(page).post(send));
-    public("/apply/{ticket}", get(ask).post(confirm)).help("members/join");
+    public("/club/{site}/apply", ANY, get(page).post(send));
+    public("/apply/{ticket}", ANY, get(ask).post(confirm)).help("members/join");
 }
 
 /// What the link in the email stands for. The id makes it work only once.
@@ -423,7 +423,7 @@ async fn confirm(
             }
             _ => {
                 submit(site, application, &[]).await?;
-                let key = everyday::issue(site, member_id, None).await?;
+                let key = everyday::issue(site, member_id, now_ms(), None).await?;
                 everyday::sign_in(CookieJar::of_request(site, &request), &key, "/me")
             }
         },

@@ -53,14 +53,14 @@ const FORMATS: &str =
 const ACCOUNT: &str = "account";
 
 register! {
-    member("/desk/bank", with_file(get(page).post(upload::receive)))
+    member("/desk/bank", ANY, with_file(get(page).post(upload::receive)))
         .help("treasurers/bank-statement")
         .menu(Group::Money, 20, || t!("menu-bank"), |it| {
             it.club().is_some_and(|club| !club.currency.is_empty()) && it.can(Permission::Cash)
         });
-    member("/desk/bank/{upload}", get(review));
-    member("/desk/do/book", composed(book));
-    member("/desk/do/undo-statement", composed(undo));
+    member("/desk/bank/{upload}", ANY, get(review));
+    member("/desk/do/book", ANY, composed(book));
+    member("/desk/do/undo-statement", ANY, composed(undo));
 }
 
 /// A statement, matched to the club's members and to its books.

@@ -32,10 +32,10 @@ use crate::{
 };
 
 register! {
-    member("/desk/debits", get(page)).help("treasurers/direct-debit")
+    member("/desk/debits", ANY, get(page)).help("treasurers/direct-debit")
         .menu(Group::Money, 30, || t!("menu-direct-debit"),
             |it| it.club().is_some_and(|club| club.currency == "EUR") && it.can(Permission::Cash));
-    member("/desk/do/debit", composed(start));
+    member("/desk/do/debit", ANY, composed(start));
 }
 
 async fn page(admin: Admin) -> Result<Response, ErrorPage> {

@@ -33,10 +33,10 @@ use crate::{
 pub(super) const PATH: &str = "/desk/documents";
 
 register! {
-    public("/club/{site}/documents/{id}", get(read));
-    member(PATH, get(page)).help("club/documents").under("/desk/settings")
+    public("/club/{site}/documents/{id}", ANY, get(read));
+    member(PATH, ANY, get(page)).help("club/documents").under("/desk/settings")
         .setting(24, || t!("legal-title"), || t!("legal-purpose"), |it| it.club().is_some() && it.can(Permission::Manage));
-    member("/desk/do/document", composed(save));
+    member("/desk/do/document", ANY, composed(save));
     section(MyPage::Home, 15, |user| Box::pin(to_accept(user)));
     section(MyPage::Club, 90, |user| Box::pin(async { Ok(links(&user.membership(&user.member.id, false).await?.club.unwrap_or_default())) }));
 }

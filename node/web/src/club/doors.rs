@@ -33,7 +33,7 @@ use crate::{
 };
 
 register! {
-    member("/desk/doors", get(page)).help("club/doors")
+    member("/desk/doors", ANY, get(page)).help("club/doors")
         .menu(Group::Access, 10, || t!("menu-doors"), |it| it.can(Permission::Read));
     member_history(30, |_, profile| Box::pin(member_history(profile)));
 }

@@ -32,9 +32,9 @@ use crate::{
 };
 
 register! {
-    member("/desk/dues", get(page)).help("treasurers/dues")
+    member("/desk/dues", ANY, get(page)).help("treasurers/dues")
         .menu(Group::Money, 10, || t!("menu-dues"), |it| it.club().is_some() && it.may_read());
-    member("/desk/do/plan", composed(save_plan));
+    member("/desk/do/plan", ANY, composed(save_plan));
     member_history(10, |admin, profile| Box::pin(member_history(admin, profile)));
 }
 

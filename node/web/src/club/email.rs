@@ -32,7 +32,7 @@ const KINDS: [MailKind; 6] = [
 ];
 
 register! {
-    member(PATH, get(page).post(preview)).help("club/email")
+    member(PATH, ANY, get(page).post(preview)).help("club/email")
         .menu(Group::People, 20, || t!("menu-email"),
             |it| it.club().is_some() && it.can(Permission::People));
 }
@@ -148,6 +148,7 @@ async fn send_test(
     address: &str,
     email: &templates::Rendered,
 ) -> Result<String, Refusal> {
+    admin.require_custodian()?;
     // These limits keep the node's mail server from being used to write to strangers in bulk.
     let is_member = admin
         .people()

@@ -15,7 +15,7 @@ use crate::common::{confirm, current_user::CurrentUser, error::ErrorPage, time};
 const PATH: &str = "/me/fobs";
 
 register! {
-    member(PATH, get(page).post(submit)).help("members/doors").tab(30, || t!("menu-doors"));
+    member(PATH, ANY, get(page).post(submit)).help("members/doors").tab(30, || t!("menu-doors"));
 }
 
 async fn own(user: &CurrentUser) -> Result<FobList, Refusal> {

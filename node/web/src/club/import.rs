@@ -44,11 +44,11 @@ use crate::{
 const PAID: &str = "paid";
 
 register! {
-    member("/desk/import", with_file(get(page).post(upload::receive)))
+    member("/desk/import", ANY, with_file(get(page).post(upload::receive)))
         .help("treasurers/import-members")
         .under("/desk/members");
-    member("/desk/import/{upload}", get(review));
-    member("/desk/do/import", composed(run));
+    member("/desk/import/{upload}", ANY, get(review));
+    member("/desk/do/import", ANY, composed(run));
 }
 
 /// One row of the file, and what importing it does.

@@ -20,13 +20,14 @@ use crate::{
 /// For how many days the links work.
 const DAYS: u64 = 30;
 
-register! { member("/desk/do/invite", composed(send)); }
+register! { member("/desk/do/invite", ANY, composed(send)); }
 
 pub(super) fn can_be_invited(one: &Person) -> bool {
     one.status().runs()
         && !one.view.has_key
         && !one.email().is_empty()
         && !one.view.is_mail_unconfirmed
+        && !one.view.is_mail_from_staff
 }
 
 /// The form that invites these people, or everybody who can be invited if there are none.
@@ -76,6 +77,7 @@ fn wording(name: &str, club: &str, link: String) -> EmailReason {
 
 async fn send(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     admin.site().require_mail()?;
+    admin.require_custodian()?;
     let (people, chosen) = (admin.people().await?, posted.all("member"));
     let is_chosen = |one: &&Person| chosen.is_empty() || chosen.contains(&one.id.as_str());
     let invited: Vec<&Person> = people

@@ -19,8 +19,8 @@ use crate::{
 pub(super) const PATH: &str = "/me/leave";
 
 register! {
-    member(PATH, get(page)).help("members/your-data").under("/me/account");
-    member("/me/do/leave", composed(leave));
+    member(PATH, ANY, get(page)).help("members/your-data").under("/me/account");
+    member("/me/do/leave", ANY, composed(leave));
 }
 
 fn notice(user: &CurrentUser, last_on: &str) -> MembershipEnd {

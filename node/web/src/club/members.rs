@@ -37,9 +37,9 @@ use crate::{
 const NAMESAKE: &str = "namesake";
 
 register! {
-    member("/desk/members", get(page)).help("club/members")
+    member("/desk/members", ANY, get(page)).help("club/members")
         .menu(Group::People, 10, || t!("menu-members"), Admin::may_read);
-    member("/desk/do/add-member", composed(add));
+    member("/desk/do/add-member", ANY, composed(add));
 }
 
 /// A filter's value in the query, its name, and whom it shows.

@@ -21,13 +21,13 @@ use file::ClubFile;
 use plan::Part;
 
 register! {
-    member("/desk/move", with_file(get(page).post(upload::receive))).help("club/move")
+    member("/desk/move", ANY, with_file(get(page).post(upload::receive))).help("club/move")
         .under("/desk/settings")
         .setting(60, || t!("moving-move-club"), || t!("settings-take-everything-along-to"),
             |it| it.can(Permission::Manage) && it.club().is_some());
-    member("/desk/export", get(export));
-    member("/desk/move/{upload}", get(review));
-    member("/desk/do/move", composed(run));
+    member("/desk/export", ANY, get(export));
+    member("/desk/move/{upload}", ANY, get(review));
+    member("/desk/do/move", ANY, composed(run));
 }
 
 async fn page(admin: Admin) -> Result<Response, ErrorPage> {

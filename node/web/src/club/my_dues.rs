@@ -23,7 +23,7 @@ use crate::{
 };
 
 register! {
-    member("/me/dues", get(page).post(submit)).help("members/pay-dues");
+    member("/me/dues", ANY, get(page).post(submit)).help("members/pay-dues");
     section(MyPage::Home, 30, |user| Box::pin(summary(user)));
     section(MyPage::Club, 10, |user| Box::pin(summary(user)));
 }

@@ -16,7 +16,7 @@ use crate::{AppState, common::error::ErrorPage};
 
 pub(crate) const ROUTE: &str = "/mail/off/{member}/{code}";
 
-register! { public(ROUTE, get(page).post(self::submit)); }
+register! { public(ROUTE, NONE, get(page).post(self::submit)); }
 
 fn code(node: &Identity, member_id: &MemberId) -> String {
     invitation::code(node, format!("/mail/off/{member_id}").as_bytes())

@@ -27,7 +27,7 @@ pub(super) const PATH: &str = "/desk/email/outbox";
 const SHOWN_MAX: usize = 100;
 
 register! {
-    member(PATH, get(page));
+    member(PATH, ANY, get(page));
     rare_action::<v1::MailBounce>(90);
 }
 

@@ -28,9 +28,9 @@ use crate::{
 const EMPTY: &str = "-";
 
 register! {
-    member("/desk/fields", get(page)).help("club/member-fields").under("/desk/settings")
+    member("/desk/fields", ANY, get(page)).help("club/member-fields").under("/desk/settings")
         .setting(22, || t!("own-fields"), || t!("own-fields-purpose"), |it| it.club().is_some() && it.can(Permission::Manage));
-    member("/desk/do/field", composed(save));
+    member("/desk/do/field", ANY, composed(save));
 }
 
 fn name(field: &MemberField) -> String {

@@ -39,9 +39,9 @@ const LOGO_KINDS: &str = "image/png,image/jpeg,image/webp";
 const NO_LOGO: &str = "no-logo";
 
 register! {
-    member("/desk/reports/year", get(of_year));
-    member("/me/papers/{kind}/{id}", get(of_member));
-    member("/desk/do/invoicing", with_file(composed(save_details)));
+    member("/desk/reports/year", ANY, get(of_year));
+    member("/me/papers/{kind}/{id}", ANY, get(of_member));
+    member("/desk/do/invoicing", ANY, with_file(composed(save_details)));
 }
 
 impl ClubReader for CurrentUser {

@@ -31,7 +31,7 @@ use crate::{
 
 const BACK: &str = "/desk/dues";
 
-register! { member("/desk/dues/price/{plan}", get(page)); }
+register! { member("/desk/dues/price/{plan}", ANY, get(page)); }
 
 async fn checked(
     admin: &Admin,

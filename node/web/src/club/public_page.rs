@@ -37,9 +37,9 @@ const LOGO: &str = "logo";
 const LOGO_SIDE: u32 = 512;
 
 register! {
-    public("/", get(home));
-    public("/club/{site}", get(page)).help("members/join");
-    member("/desk/do/public-page", with_file(composed(save)));
+    public("/", NONE, get(home));
+    public("/club/{site}", NONE, get(page)).help("members/join");
+    member("/desk/do/public-page", ANY, with_file(composed(save)));
 }
 
 impl Site {

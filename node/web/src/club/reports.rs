@@ -24,7 +24,7 @@ use crate::{
 const WHOLE: &str = "federation";
 
 register! {
-    member("/desk/reports", get(page)).help("treasurers/reports")
+    member("/desk/reports", ANY, get(page)).help("treasurers/reports")
         .menu(Group::Money, 70, || t!("menu-reports"),
             |it| it.may_read() || it.caller.is_officer());
 }

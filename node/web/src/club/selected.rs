@@ -20,8 +20,8 @@ use crate::{
 const LIST: &str = "/desk/members";
 
 register! {
-    member("/desk/selected", get(page)).help("club/members").under("/desk/members");
-    member("/desk/do/selected", composed(change));
+    member("/desk/selected", ANY, get(page)).help("club/members").under("/desk/members");
+    member("/desk/do/selected", ANY, composed(change));
 }
 
 /// `GET /desk/selected`. The query has each `member`, and what to `do`.

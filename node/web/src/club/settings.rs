@@ -31,11 +31,11 @@ const PAYING: [&str; 4] = [
 const PRIVACY: [&str; 3] = ["club.keepers", "club.retention_days", "club.quiet_"];
 
 register! {
-    member("/desk/settings", get(page))
+    member("/desk/settings", ANY, get(page))
         .menu(Group::More, 20, || t!("common-settings"),
             |it| it.can(Permission::Invite) || it.is("operator"));
-    member("/desk/do/create-club", composed(create));
-    member("/desk/do/club", composed(save));
+    member("/desk/do/create-club", ANY, composed(create));
+    member("/desk/do/club", ANY, composed(save));
 }
 
 /// The button that creates a site together with its club.

@@ -36,10 +36,10 @@ use crate::{
 };
 
 register! {
-    public("/spaceapi/{site}", get(endpoint));
-    member("/desk/space", get(page)).help("club/status").under("/desk/settings")
+    public("/spaceapi/{site}", NONE, get(endpoint));
+    member("/desk/space", ANY, get(page)).help("club/status").under("/desk/settings")
         .setting(27, || t!("space"), || t!("space-purpose"), |it| it.can(Permission::Manage) && it.club().is_some());
-    member("/desk/do/space", composed(save));
+    member("/desk/do/space", ANY, composed(save));
     section(MyPage::Home, 22, |user| Box::pin(section(user)));
 }
 

@@ -23,7 +23,7 @@ use crate::{
 /// What undoing a larger import would do is worked out only on request.
 const CHECKED_MAX: usize = 200;
 
-register! { member("/desk/do/undo-import", composed(run)); }
+register! { member("/desk/do/undo-import", ANY, composed(run)); }
 
 async fn rows(
     admin: &Admin,

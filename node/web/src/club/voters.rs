@@ -17,7 +17,7 @@ use crate::{
     common::error::ErrorPage,
 };
 
-register! { member("/desk/voters", get(page)).help("club/general-meeting").under("/desk/members"); }
+register! { member("/desk/voters", ANY, get(page)).help("club/general-meeting").under("/desk/members"); }
 
 /// What a club's statutes ask of a voter.
 struct Rules {

@@ -21,16 +21,16 @@ use crate::AppState;
 const CACHE_CONTROL: &str = "max-age=300";
 
 register! {
-    public(STYLE_PATH, get(style_file));
-    public(SCRIPT_PATH, get(script));
-    public(KEY_PATH, get(|| file("text/javascript", KEY)));
-    public(PASSKEY_PATH, get(|| file("text/javascript", PASSKEY)));
-    public(APP_ICON_PATH, get(|| file("image/png", APP_ICON)));
-    public(MANIFEST_PATH, get(manifest));
-    public(LATER_PATH, get(|| file("text/javascript", LATER)));
-    public(OFFLINE_PATH, get(|| file("text/javascript", OFFLINE)));
-    public(ICON_PATH, get(|| file("image/svg+xml", ICON)));
-    public(&format!("{}{{product}}", pictures::PATH), get(picture));
+    public(STYLE_PATH, NONE, get(style_file));
+    public(SCRIPT_PATH, NONE, get(script));
+    public(KEY_PATH, NONE, get(|| file("text/javascript", KEY)));
+    public(PASSKEY_PATH, NONE, get(|| file("text/javascript", PASSKEY)));
+    public(APP_ICON_PATH, NONE, get(|| file("image/png", APP_ICON)));
+    public(MANIFEST_PATH, NONE, get(manifest));
+    public(LATER_PATH, NONE, get(|| file("text/javascript", LATER)));
+    public(OFFLINE_PATH, NONE, get(|| file("text/javascript", OFFLINE)));
+    public(ICON_PATH, NONE, get(|| file("image/svg+xml", ICON)));
+    public(&format!("{}{{product}}", pictures::PATH), NONE, get(picture));
 }
 
 pub(crate) async fn file(kind: &'static str, text: impl IntoResponse) -> Response {

@@ -14,8 +14,8 @@ use dctrl_proto::{
     action::Description,
     site::{Permission, is_admin_role, permits},
     v1::{
-        CallerReply, GetCallerRequest, GetFacts, KeyOrigin, MachineView, Member, MemberId, Refusal,
-        RefusalCode, SiteId, bus_body::Event, dctrl_server::Dctrl,
+        CallerReply, CredentialOrigin, GetCallerRequest, GetFacts, MachineView, Member, MemberId,
+        Refusal, RefusalCode, SiteId, bus_body::Event, dctrl_server::Dctrl,
     },
 };
 use dctrl_ui::{
@@ -39,6 +39,7 @@ use crate::{
         session::{CookieJar, Session},
         sign_in,
     },
+    origins::{self, Origins},
     signing,
 };
 
@@ -57,6 +58,8 @@ pub(crate) struct CurrentUser {
     pub(crate) app: Arc<AppState>,
     pub(crate) key: [u8; 32],
     pub(crate) member: Member,
+    /// Who could be holding the credential of this request.
+    pub(crate) credential_origin: CredentialOrigin,
     /// The roles that this key can use.
     pub(crate) caller: CallerReply,
     /// The session id, if they signed in with a password.
@@ -76,18 +79,30 @@ impl FromRequestParts<Arc<AppState>> for Visitor {
     type Rejection = ErrorPage;
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, ErrorPage> {
+        if parts
+            .extensions
+            .get::<Origins>()
+            .is_none_or(|it| *it == origins::NONE)
+        {
+            return Ok(Self::Anonymous);
+        }
         if let Some(value) = parts.headers.get(header::AUTHORIZATION) {
             let headers = HeaderMap::from_iter([(header::AUTHORIZATION, value.clone())]);
             let credentials = MetadataMap::from_headers(headers);
             let text = dctrl_proto::bearer::token(&credentials).unwrap_or_default();
             let owner = token::owner(text, app.site.cluster(), clock::now())?;
             let refresh = parts.extensions.get::<Session>().cloned();
+            let is_at_device = owner.terms.browser || refresh.is_some();
             let session = refresh.as_ref().map(|_| owner.terms.session);
             return Ok(
                 match CurrentUser::find(app, parts, owner.key, credentials).await? {
                     Some(user) => Self::Member(Box::new(CurrentUser {
                         session,
                         refresh,
+                        credential_origin: match is_at_device {
+                            true => user.credential_origin,
+                            false => CredentialOrigin::Program,
+                        },
                         ..user
                     })),
                     None if session.is_some() => Self::Anonymous,
@@ -150,6 +165,7 @@ impl CurrentUser {
         Ok(caller.member.take().map(|member| Self {
             app: Arc::clone(app),
             key,
+            credential_origin: member.origin_of(&key),
             member,
             caller,
             session: None,
@@ -316,8 +332,7 @@ impl CurrentUser {
 
     /// Whether staff have signed in this device.
     pub(crate) fn is_from_staff(&self) -> bool {
-        let mut keys = self.member.keys.iter();
-        keys.any(|one| one.key == self.key && one.origin() == KeyOrigin::Staff)
+        self.member.origin_of(&self.key) == CredentialOrigin::Staff
     }
 
     /// Whether to offer the user an action at a site. `records` must include the site, if it

@@ -42,10 +42,10 @@ use crate::{
 pub(crate) const PATH: &str = "/me/calendars";
 
 register! {
-    public("/calendars/{member}/{token}", get(feed));
-    member(PATH, get(page)).help("members/calendars").under(ACCOUNT);
-    member("/me/do/calendar", composed(create));
-    member("/desk/calendars", get(settings)).help("club/status").under("/desk/settings")
+    public("/calendars/{member}/{token}", NONE, get(feed));
+    member(PATH, ANY, get(page)).help("members/calendars").under(ACCOUNT);
+    member("/me/do/calendar", ANY, composed(create));
+    member("/desk/calendars", ANY, get(settings)).help("club/status").under("/desk/settings")
         .setting(28, || t!("calendars"), || t!("calendars-purpose"), |it| it.can(Permission::Manage) && it.club().is_some());
     section(MyPage::Account, 35, |user| Box::pin(section(user)));
 }

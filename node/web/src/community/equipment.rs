@@ -34,9 +34,9 @@ const PAGE_SIZE: u32 = 50;
 const MACHINES_MAX: usize = 5;
 
 register! {
-    member(PATH, get(page).post(submit)).help("members/equipment")
+    member(PATH, ANY, get(page).post(submit)).help("members/equipment")
         .community(30, "things", || t!("equipment-things"));
-    member("/me/things/{asset}", get(calendar_page).post(submit));
+    member("/me/things/{asset}", ANY, get(calendar_page).post(submit));
     search_link("asset", |_, hit| Some(format!("{PATH}#asset-{}", hit.id)));
 }
 

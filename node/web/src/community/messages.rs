@@ -23,7 +23,7 @@ pub(crate) const PATH: &str = "/me/messages";
 const PAGE_SIZE: u32 = 30;
 
 register! {
-    member(PATH, get(page).post(submit)).help("members/messages")
+    member(PATH, ANY, get(page).post(submit)).help("members/messages")
         .community(20, "messages", || t!("messages-messages"));
     search_link("message", |_, hit| {
         Some(format!("{PATH}?site={}&before={}", hit.topic.split_once('.')?.1, hit.time_ms + 1))

@@ -13,7 +13,7 @@ pub(crate) const PATH: &str = "/me/search";
 const PAGE_SIZE: u32 = 20;
 
 register! {
-    member(PATH, get(page)).help("club/search").community(60, "search", || t!("search-title"));
+    member(PATH, ANY, get(page)).help("club/search").community(60, "search", || t!("search-title"));
 }
 
 /// `GET /me/search`. The query has the words in `q`, and optionally a `kind` and an offset `from`.

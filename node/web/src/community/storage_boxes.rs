@@ -28,7 +28,7 @@ use crate::{
 const PATH: &str = "/desk/storage-boxes";
 
 register! {
-    member(PATH, get(page)).help("club/storage-boxes")
+    member(PATH, ANY, get(page)).help("club/storage-boxes")
         .menu(Group::People, 30, || t!("storage-boxes"), |it| it.can(Permission::Read));
     section(MyPage::Club, 15, |user| Box::pin(own_boxes(user)));
     member_history(40, |admin, profile| Box::pin(member_history(admin, profile)));

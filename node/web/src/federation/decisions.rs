@@ -22,7 +22,7 @@ use dctrl_proto::v1::{Decision, MemberChange, Refusal};
 /// For how many days a proposal from these pages can be approved.
 pub(crate) const PROPOSAL_DAYS: u64 = 7;
 
-register! { member("/desk/do/federation-role", composed(change_role)); }
+register! { member("/desk/do/federation-role", ANY, composed(change_role)); }
 
 /// The button that proposes a decision of one kind, such as `release`.
 pub(crate) fn propose(admin: &Admin, kind: &str, title: &str, choices: &Choices) -> Markup {

@@ -1,5 +1,6 @@
 //! Pages for operators' decisions, partner federations and the block explorer.
 
+mod custody;
 pub(crate) mod decisions;
 pub(crate) mod explorer;
 mod overview;

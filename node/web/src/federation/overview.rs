@@ -15,7 +15,7 @@ use crate::{
 };
 
 register! {
-    member("/desk/federation", get(page)).help("operators/decisions")
+    member("/desk/federation", ANY, get(page)).help("operators/decisions")
         .menu(Group::More, 10, || t!("menu-federation"), |it| it.caller.is_officer());
     rare_action::<v1::ChainsCreate>(110);
     rare_action::<v1::ChainsClose>(120);

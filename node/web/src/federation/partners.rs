@@ -16,7 +16,7 @@ use crate::{
 };
 
 register! {
-    member("/desk/partners", get(page)).help("operators/partners").under("/desk/federation");
+    member("/desk/partners", ANY, get(page)).help("operators/partners").under("/desk/federation");
 }
 
 async fn page(admin: Admin) -> Result<Response, ErrorPage> {

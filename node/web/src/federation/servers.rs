@@ -41,9 +41,9 @@ const PAGE: &str = "/desk/federation";
 const REQUEST_BYTES_MAX: usize = 8 << 10;
 
 register! {
-    member("/desk/federation/invite", get(invite)).help("operators/add-server");
-    member("/desk/federation/servers", post(change));
-    public(crate::server::JOIN_PATH, get(explain).post(ask_to_join)).help("operators/add-server");
+    member("/desk/federation/invite", OWN, get(invite)).help("operators/add-server");
+    member("/desk/federation/servers", OWN, post(change));
+    public(crate::server::JOIN_PATH, NONE, get(explain).post(ask_to_join)).help("operators/add-server");
     rare_action::<v1::NodePropose>(130);
     rare_action::<v1::NodeWithdraw>(140);
 }

@@ -17,7 +17,7 @@ const BALANCE_SATS: Sats = Sats(5_000);
 const DAY_SATS: Sats = Sats(15_000);
 
 register! {
-    member(PATH, get(page).post(submit)).help("members/guest");
+    member(PATH, ANY, get(page).post(submit)).help("members/guest");
     section(MyPage::Club, 20, |user| Box::pin(summary(user)));
 }
 

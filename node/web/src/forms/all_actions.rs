@@ -21,10 +21,10 @@ use crate::{
 pub(crate) const PATH: &str = "/me/actions";
 
 register! {
-    member(PATH, get(list)).help("reference/actions").under("/me/account")
+    member(PATH, ANY, get(list)).help("reference/actions").under("/me/account")
         .setting(70, || t!("common-more-actions"), || t!("settings-rare-steps-for-experts"),
             |_| true);
-    member("/me/actions/{action}", get(page));
+    member("/me/actions/{action}", ANY, get(page));
 }
 
 fn is_offered(user: &CurrentUser, action: &Description, is_publisher: bool) -> bool {

@@ -19,11 +19,11 @@ use crate::{
 };
 
 register! {
-    member("/desk/addons", get(page)).help("developers/add-ons").under("/desk/settings")
+    member("/desk/addons", ANY, get(page)).help("developers/add-ons").under("/desk/settings")
         .setting(50, || t!("common-add-ons"), || t!("settings-services-that-node-runs"),
             |it| it.can(Permission::Manage));
-    member("/desk/addons/{site}/{id}", get(log));
-    member("/desk/releases/{publisher}/{addon}/{number}", get(build_log))
+    member("/desk/addons/{site}/{id}", ANY, get(log));
+    member("/desk/releases/{publisher}/{addon}/{number}", ANY, get(build_log))
         .help("developers/add-ons")
         .under("/desk/settings");
     rare_action::<v1::ReleasePublish>(70);

@@ -19,12 +19,13 @@ use crate::{
     admin::{Admin, parts},
     common::{error::ErrorPage, posted_form::PostedForm, response::data_url, time},
     forms::{self, ticks},
+    identity::review,
     signing::Plan,
 };
 
 register! {
-    member("/desk/do/api-key", composed(create));
-    member("/desk/api-keys", get(page)).help("developers/api-keys").under("/desk/settings")
+    member("/desk/do/api-key", ANY, composed(create));
+    member("/desk/api-keys", ANY, get(page)).help("developers/api-keys").under("/desk/settings")
         .setting(31, || t!("api-keys"), || t!("api-keys-purpose"), |it| it.can(Permission::Manage));
 }
 
@@ -134,6 +135,7 @@ fn card(admin: &Admin, key: &ApiKey) -> Markup {
         (t!("api-keys-last-used"), when(key.used_at_ms)),
     ];
     let content = html! {
+        @if key.is_stopped { (review::stopped()) }
         @if key.has_expired(now_ms()) { p class="fault" { (t!("api-keys-has-expired")) } }
         (parts::facts(&facts))
     };

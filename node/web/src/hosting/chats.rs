@@ -29,11 +29,11 @@ const SERVICES: [(ChatService, &str); 3] = [
 ];
 
 register! {
-    member(PATH, get(page)).help("club/chat").under("/desk/settings")
+    member(PATH, ANY, get(page)).help("club/chat").under("/desk/settings")
         .setting(29, || t!("chats"), || t!("chats-purpose"), |it| it.can(Permission::Manage) && it.club().is_some());
-    member("/desk/do/add-chat", composed(add));
-    member("/desk/do/change-chat", composed(change));
-    member("/desk/do/remove-chat", composed(remove));
+    member("/desk/do/add-chat", OWN, composed(add));
+    member("/desk/do/change-chat", OWN, composed(change));
+    member("/desk/do/remove-chat", OWN, composed(remove));
 }
 
 /// This node's chats, if it is one of the club's data custodians.

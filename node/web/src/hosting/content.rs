@@ -16,8 +16,8 @@ use crate::{
 };
 
 register! {
-    public("/files/{site}/{name}", get(file));
-    public("/addons/{*rest}", any(addon));
+    public("/files/{site}/{name}", NONE, get(file));
+    public("/addons/{*rest}", NONE, any(addon));
 }
 
 /// `GET /files/SITE/NAME`, with a ticket or a token, and `?side=` for a thumbnail.

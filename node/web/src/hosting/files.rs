@@ -28,9 +28,9 @@ pub(crate) const PATH: &str = "/me/files";
 const FILES_MAX: usize = 60;
 
 register! {
-    member(PATH, get(page).post(submit)).help("operators/files")
+    member(PATH, ANY, get(page).post(submit)).help("operators/files")
         .community(50, "files", || t!("community-files"));
-    member("/me/do/file", with_file(composed(put)));
+    member("/me/do/file", ANY, with_file(composed(put)));
 }
 
 async fn page(user: CurrentUser, RawQuery(query): RawQuery) -> Result<Response, ErrorPage> {

@@ -10,7 +10,7 @@ use crate::{admin::Admin, common::error::ErrorPage};
 pub(crate) const PATH: &str = "/desk/log";
 const LINES: u32 = 50;
 
-register! { member(PATH, get(page)).help("operators/monitoring").under("/desk/federation"); }
+register! { member(PATH, ANY, get(page)).help("operators/monitoring").under("/desk/federation"); }
 
 fn link(filter: &str, before: u64) -> String {
     let mut query = form_urlencoded::Serializer::new(String::new());

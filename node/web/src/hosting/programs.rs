@@ -15,7 +15,7 @@ use crate::{
 };
 
 register! {
-    member("/desk/programs", get(page)).help("developers/pricing-scripts").under("/desk/settings")
+    member("/desk/programs", ANY, get(page)).help("developers/pricing-scripts").under("/desk/settings")
         .setting(40, || t!("common-pricing-scripts"), || t!("settings-your-own-rules-for"),
             |it| it.can(Permission::Manage));
 }

@@ -18,8 +18,8 @@ use crate::{
 };
 
 register! {
-    member("/desk/do/webhook", composed(save));
-    member("/desk/webhooks", get(page)).help("developers/webhooks").under("/desk/settings")
+    member("/desk/do/webhook", ANY, composed(save));
+    member("/desk/webhooks", ANY, get(page)).help("developers/webhooks").under("/desk/settings")
         .setting(30, || t!("common-webhooks"), || t!("settings-send-what-happens-here"),
             |it| it.can(Permission::Manage));
 }

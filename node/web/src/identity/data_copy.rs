@@ -11,7 +11,7 @@ use crate::common::{
 
 pub(crate) const PATH: &str = "/me/data";
 
-register! { member(PATH, get(page)).help("members/your-data").under("/me/account"); }
+register! { member(PATH, ANY, get(page)).help("members/your-data").under("/me/account"); }
 
 /// Leads to the page, for the member or for their club's staff.
 pub(crate) fn link(user: &CurrentUser, member_id: &MemberId) -> Markup {

@@ -5,7 +5,6 @@
 
 use axum::{http::HeaderMap, response::Response};
 use dctrl_auth::Identity;
-use dctrl_host::clock::now_ms;
 use dctrl_proto::{
     member_key::EVERYDAY_KEY_MS,
     v1::{KeyIssue, MemberId, Refusal},
@@ -24,13 +23,15 @@ pub(crate) fn fresh_key() -> Identity {
 pub(crate) async fn issue(
     site: &Site,
     member_id: MemberId,
-    requested_ms: Option<u64>,
+    requested_ms: u64,
+    until_ms: Option<u64>,
 ) -> Result<Identity, Refusal> {
     let key = fresh_key();
     let issue = KeyIssue {
         member_id,
         key: key.public_key().to_vec(),
-        requested_ms: requested_ms.unwrap_or_else(now_ms),
+        requested_ms,
+        until_ms: until_ms.unwrap_or(0),
     };
     site.submit_as_node(&issue).await?;
     Ok(key)

@@ -19,7 +19,7 @@ use crate::{
 const UNFREEZE: &str = "/me/do/unfreeze";
 
 register! {
-    member(UNFREEZE, composed(unfreeze));
+    member(UNFREEZE, ANY, composed(unfreeze));
     section(MyPage::Home, 5, |user| Box::pin(notice(user)));
     section(MyPage::Account, 5, |user| Box::pin(offer(user)));
 }

@@ -14,7 +14,7 @@ use crate::{
     common::{error::ErrorPage, response::redirect, service::reply_or_refusal, time},
 };
 
-register! { member("/desk/invite", get(page)).help("club/roles").under("/desk/settings"); }
+register! { member("/desk/invite", ANY, get(page)).help("club/roles").under("/desk/settings"); }
 
 /// `GET /desk/invite`. It shows the invitation to sign, and afterwards its link. The code is
 /// derived from the node's key and the user, so that nobody can plant their own code in the URL.

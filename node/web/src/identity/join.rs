@@ -25,7 +25,7 @@ use crate::{
     },
 };
 
-register! { public("/join/{code}", get(page).post(accept)).help("members/join"); }
+register! { public("/join/{code}", ANY, get(page).post(accept)).help("members/join"); }
 
 /// The role that an invitation grants, such as `staff`.
 pub(crate) fn granted_role(invitation: &Invitation) -> String {

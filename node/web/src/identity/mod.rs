@@ -12,6 +12,7 @@ pub(crate) mod pass;
 pub(crate) mod personal_data;
 pub(crate) mod recovery;
 
+pub(crate) mod review;
 pub(crate) mod roles;
 pub(crate) mod session;
 

@@ -39,7 +39,7 @@ const WAITING_PER_ADDRESS_MAX: usize = 50;
 /// The ledger's limit on the length of an id.
 const ID_BYTES_MAX: usize = 32;
 
-register! { public("/me/knock", post(create)); }
+register! { public("/me/knock", NONE, post(create)); }
 
 /// A request to add a key to a member.
 #[derive(Clone, Debug)]

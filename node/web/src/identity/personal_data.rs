@@ -27,9 +27,9 @@ use crate::{
 const PATH: &str = "/me/details";
 
 register! {
-    public("/me/seal", post(seal_for_program));
-    member(PATH, get(page).post(submit)).help("members/your-data").under("/me/account");
-    member("/me/do/details", composed(save));
+    public("/me/seal", ANY, post(seal_for_program));
+    member(PATH, ANY, get(page).post(submit)).help("members/your-data").under("/me/account");
+    member("/me/do/details", ANY, composed(save));
 }
 
 /// `GET /me/details`. It has no live updates, because every read is audited.

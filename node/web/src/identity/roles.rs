@@ -22,10 +22,10 @@ use crate::{
 };
 
 register! {
-    member("/desk/people", get(page)).help("club/roles").under("/desk/settings")
+    member("/desk/people", ANY, get(page)).help("club/roles").under("/desk/settings")
         .setting(20, || t!("common-people-and-roles"), || t!("settings-who-is-treasurer-or"),
             |_| true);
-    member("/desk/do/hand-over", composed(hand_over));
+    member("/desk/do/hand-over", ANY, composed(hand_over));
     rare_action::<v1::SiteLeave>(40);
 }
 
@@ -91,6 +91,7 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
         .main();
     let buttons = html! { @if grants { (give.dialog(&t!("roles-give-role"), &t!("roles-give-role"), &t!("common-save"))) } };
     let content = html! {
+        (super::review::notice(&admin).await?)
         (parts::card(&t!("roles-who-has-role"), &buttons, &parts::table_or(&table, &t!("roles-nobody-has-role-here"))))
         (invitations(&admin, &people).await?)
     };

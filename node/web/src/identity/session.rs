@@ -38,7 +38,7 @@ const REFRESH: &str = "dctrl-refresh";
 /// A token with less time left is renewed.
 const LEFT_MIN: Duration = Duration::from_secs(3 * 60);
 
-register! { public("/sign-out", post(sign_out)); }
+register! { public("/sign-out", NONE, post(sign_out)); }
 
 /// The refresh token, attached to every request that belongs to a session.
 #[derive(Clone)]

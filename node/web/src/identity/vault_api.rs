@@ -22,9 +22,9 @@ use crate::{
 };
 
 register! {
-    public("/vault/secrets/{*path}", get(read).put(write));
-    public("/vault/renew", post(renew));
-    public("/vault/leases", post(derive));
+    public("/vault/secrets/{*path}", ANY, get(read).put(write));
+    public("/vault/renew", ANY, post(renew));
+    public("/vault/leases", ANY, post(derive));
 }
 
 /// A caller, with the lease that they present. The vault has not checked it yet.

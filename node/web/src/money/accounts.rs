@@ -34,12 +34,12 @@ use crate::{
 };
 
 register! {
-    member("/desk/balances", get(page)).help("treasurers/balances")
+    member("/desk/balances", ANY, get(page)).help("treasurers/balances")
         .menu(Group::Money, 40, || t!("menu-balances"), |it| it.terms.is_some() && it.may_read())
         .setting(10, || t!("menu-balances"), || t!("settings-what-members-have-paid"),
             |it| it.can(Permission::Manage));
-    member("/desk/balances/{member}", get(statement));
-    member("/desk/do/balances", composed(save_terms));
+    member("/desk/balances/{member}", ANY, get(statement));
+    member("/desk/do/balances", ANY, composed(save_terms));
     member_card(10, |admin, person| Box::pin(card(admin, &person.id, person.owes())));
 }
 

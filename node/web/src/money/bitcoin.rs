@@ -28,10 +28,10 @@ use crate::{
 };
 
 register! {
-    member("/desk/bitcoin", get(page)).help("treasurers/payouts")
+    member("/desk/bitcoin", ANY, get(page)).help("treasurers/payouts")
         .menu(Group::Money, 50, || t!("menu-bitcoin"),
             |it| it.caller.is_officer() && it.site().has_wallet());
-    member("/desk/do/payout", composed(propose));
+    member("/desk/do/payout", ANY, composed(propose));
 }
 
 pub(super) fn state_tag(payout: &Payout) -> (Tone, String) {

@@ -16,8 +16,8 @@ use crate::{
 };
 
 register! {
-    member("/me/claim", get(page)).help("members/buy").under("/me/account");
-    member("/me/do/claim", composed(redeem));
+    member("/me/claim", ANY, get(page)).help("members/buy").under("/me/account");
+    member("/me/do/claim", ANY, composed(redeem));
 }
 
 async fn page(user: CurrentUser) -> Response {

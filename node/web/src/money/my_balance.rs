@@ -36,7 +36,7 @@ pub(super) const SUMMARY_ROWS: u32 = 4;
 const PAGE_ROWS: u32 = 50;
 
 register! {
-    member("/me/balance/{site}", get(page)).help("members/balance").under("/me");
+    member("/me/balance/{site}", ANY, get(page)).help("members/balance").under("/me");
     section(MyPage::Home, 40, |user| Box::pin(summary(user)));
 }
 

@@ -20,7 +20,7 @@ use crate::{
     common::error::ErrorPage,
 };
 
-register! { member("/desk/bitcoin/{payout}", get(page)); }
+register! { member("/desk/bitcoin/{payout}", ANY, get(page)); }
 
 async fn ask(admin: &Admin, id: &str) -> Result<PayoutReply, Refusal> {
     admin

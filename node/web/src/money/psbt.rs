@@ -27,8 +27,8 @@ use crate::{
 };
 
 register! {
-    member("/desk/bitcoin/{payout}/psbt", get(file));
-    member("/desk/do/sign-payout", with_file(composed(hand_in)));
+    member("/desk/bitcoin/{payout}/psbt", ANY, get(file));
+    member("/desk/do/sign-payout", ANY, with_file(composed(hand_in)));
 }
 
 fn ordered(payout: &Payout) -> Result<Psbt, Refusal> {

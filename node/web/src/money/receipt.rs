@@ -15,8 +15,8 @@ use crate::common::{
 };
 
 register! {
-    member("/me/balance/{site}/{entry}", get(of_entry));
-    member("/me/dues/{invoice}", get(of_invoice));
+    member("/me/balance/{site}/{entry}", ANY, get(of_entry));
+    member("/me/dues/{invoice}", ANY, get(of_invoice));
 }
 
 /// Who has paid whom, when, and what for.

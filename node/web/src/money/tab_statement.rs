@@ -15,7 +15,7 @@ use crate::{
 pub(super) const PATH: &str = "/me/tab";
 const PAGE_ROWS: u32 = 50;
 
-register! { member(PATH, get(page)).help("members/balance").under("/me"); }
+register! { member(PATH, ANY, get(page)).help("members/balance").under("/me"); }
 
 /// The tab with up to `entries` entries that are older than `before`, unless that is 0.
 pub(super) async fn load(

@@ -33,7 +33,7 @@ const PATH: &str = "/desk/wallet";
 const SPARE_ROWS: usize = 2;
 
 register! {
-    member(PATH, get(page).post(compare)).help("treasurers/wallet").under("/desk/bitcoin");
+    member(PATH, ANY, get(page).post(compare)).help("treasurers/wallet").under("/desk/bitcoin");
 }
 
 /// What the form says, as it was typed.

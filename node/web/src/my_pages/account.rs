@@ -27,8 +27,8 @@ use crate::{
 pub(crate) const PATH: &str = "/me/account";
 
 register! {
-    member(PATH, get(page).post(submit)).help("members/sign-in").tab(50, || t!("account-account"));
-    member("/me/do/language", composed(save_language));
+    member(PATH, ANY, get(page).post(submit)).help("members/sign-in").tab(50, || t!("account-account"));
+    member("/me/do/language", ANY, composed(save_language));
     rare_action::<v1::MemberLeave>(50);
 }
 

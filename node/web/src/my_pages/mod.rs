@@ -20,8 +20,8 @@ use crate::{
 pub(crate) use account::PATH as ACCOUNT;
 
 register! {
-    member("/me", get(home).post(submit)).tab(10, || t!("my-pages-home"));
-    member("/me/club", get(club)).tab(40, || t!("application-club"));
+    member("/me", ANY, get(home).post(submit)).tab(10, || t!("my-pages-home"));
+    member("/me/club", ANY, get(club)).tab(40, || t!("application-club"));
 }
 
 /// The menu, with the tab marked that the page at `path` belongs to.

@@ -34,10 +34,10 @@ use crate::{
 pub(super) const PATH: &str = "/desk/lightning";
 
 register! {
-    member(PATH, get(show)).help("operators/lightning")
+    member(PATH, ANY, get(show)).help("operators/lightning")
         .menu(Group::Money, 60, || t!("cover-lightning"),
             |it| it.owns_server() && it.site().has_wallet());
-    member("/desk/lightning/{what}", post(change));
+    member("/desk/lightning/{what}", OWN, post(change));
 }
 
 /// What the page knows of a Lightning node that runs.

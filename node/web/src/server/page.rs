@@ -34,11 +34,11 @@ pub(super) const PATH: &str = "/desk/server";
 const RESTART_S: u32 = 5;
 
 register! {
-    member(PATH, get(show)).help("operators/backups")
+    member(PATH, ANY, get(show)).help("operators/backups")
         .menu(Group::More, 30, || t!("menu-this-server"),
             |it| it.is("operator") || it.owns_server());
-    member("/desk/server/backup", get(download));
-    member("/desk/server/change/{what}", post(change));
+    member("/desk/server/backup", OWN, get(download));
+    member("/desk/server/change/{what}", OWN, post(change));
 }
 
 pub(super) fn only_owner() -> String {

@@ -51,8 +51,8 @@ const CODE: &str = "_code";
 const SIGNATURES_BYTES_MAX: usize = 4 << 20;
 
 register! {
-    member(PATH, post(submit)).under("/me");
-    member("/me/sign/{batch}", get(pages::progress).post(finish).body_limit(SIGNATURES_BYTES_MAX));
+    member(PATH, ANY, post(submit)).under("/me");
+    member("/me/sign/{batch}", ANY, get(pages::progress).post(finish).body_limit(SIGNATURES_BYTES_MAX));
 }
 
 /// The actions that a form asks for, in order.

@@ -36,8 +36,8 @@ const REQUEST: &str = "request";
 const ASKED: &str = "dctrl-asked";
 
 register! {
-    member(PATH, post(send)).under(ACCOUNT);
-    member("/me/confirm-email/{ticket}", get(page).post(accept)).help("members/applications");
+    member(PATH, DEVICE, post(send)).under(ACCOUNT);
+    member("/me/confirm-email/{ticket}", DEVICE, get(page).post(accept)).help("members/applications");
 }
 
 fn provider(site: &Site) -> Result<&Provider, Refusal> {

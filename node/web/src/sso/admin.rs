@@ -21,6 +21,7 @@ use crate::{
         response::redirect,
     },
     forms::{self, Form, Members, ticks},
+    identity::review,
     signing::{self, Plan, SUBJECT},
 };
 
@@ -28,12 +29,12 @@ const PATH: &str = "/desk/sso";
 const ROLES: [&str; 4] = ["operator", "treasurer", "staff", "restocker"];
 
 register! {
-    member(PATH, get(list)).help("club/single-sign-on").under("/desk/settings")
+    member(PATH, ANY, get(list)).help("club/single-sign-on").under("/desk/settings")
         .setting(26, || t!("sso"), || t!("sso-purpose"), |it| it.can(Permission::Manage) && it.club().is_some());
-    member("/desk/sso/{application}", get(page));
-    member("/desk/do/sso-app", composed(save));
-    member("/desk/do/sso-secret", composed(replace_secret));
-    member("/desk/do/sso-keys", post(replace_keys));
+    member("/desk/sso/{application}", ANY, get(page));
+    member("/desk/do/sso-app", ANY, composed(save));
+    member("/desk/do/sso-secret", ANY, composed(replace_secret));
+    member("/desk/do/sso-keys", OWN, post(replace_keys));
 }
 
 /// The provider, or else why this node cannot be one.
@@ -250,6 +251,7 @@ async fn page(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPag
         (copyable(&t!("sso-issuer"), "issuer", &issuer))
         (copyable(&t!("sso-scopes"), "scopes", &SCOPES.join(" ")))
         @if admin.site().server.is_self_signed() { p class="notice" { (t!("sso-self-signed")) } }
+        @if app.is_stopped { (review::stopped()) }
         (warnings(&admin, provider, &app))
     };
     let (secret, remove) = (t!("sso-new-secret"), t!("common-remove"));

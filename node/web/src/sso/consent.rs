@@ -37,8 +37,8 @@ pub(super) const WAITING: &str = "/me/sso/";
 const ANSWER: &str = "answer";
 
 register! {
-    member("/sso/{site}/authorize", get(authorize)).help("members/applications");
-    member("/me/sso/{request}", get(page).post(answer)).help("members/applications").under(ACCOUNT);
+    member("/sso/{site}/authorize", DEVICE, get(authorize)).help("members/applications");
+    member("/me/sso/{request}", DEVICE, get(page).post(answer)).help("members/applications").under(ACCOUNT);
     section(MyPage::Account, 30, |user| Box::pin(consents(user)));
 }
 

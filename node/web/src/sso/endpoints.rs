@@ -26,12 +26,12 @@ use crate::{
 const FORM_BYTES_MAX: usize = 32 << 10;
 
 register! {
-    public("/sso/{site}/.well-known/openid-configuration", get(metadata));
-    public("/sso/{site}/keys", get(key_set));
-    public("/sso/{site}/token", post(token).body_limit(FORM_BYTES_MAX));
-    public("/sso/{site}/userinfo", get(userinfo).post(userinfo).body_limit(FORM_BYTES_MAX));
-    public("/sso/{site}/authorize", post(as_get).body_limit(FORM_BYTES_MAX));
-    public("/sso/{site}/logout", post(as_get).body_limit(FORM_BYTES_MAX));
+    public("/sso/{site}/.well-known/openid-configuration", NONE, get(metadata));
+    public("/sso/{site}/keys", NONE, get(key_set));
+    public("/sso/{site}/token", NONE, post(token).body_limit(FORM_BYTES_MAX));
+    public("/sso/{site}/userinfo", NONE, get(userinfo).post(userinfo).body_limit(FORM_BYTES_MAX));
+    public("/sso/{site}/authorize", NONE, post(as_get).body_limit(FORM_BYTES_MAX));
+    public("/sso/{site}/logout", NONE, post(as_get).body_limit(FORM_BYTES_MAX));
 }
 
 type App = State<Arc<AppState>>;

@@ -16,7 +16,7 @@ use crate::{
     identity::keys,
 };
 
-register! { member("/sso/{site}/logout", get(page)).help("members/applications"); }
+register! { member("/sso/{site}/logout", DEVICE, get(page)).help("members/applications"); }
 
 /// Signing out here too can destroy a device's only key, so the member is asked.
 async fn page(

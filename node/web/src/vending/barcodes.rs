@@ -19,7 +19,7 @@ use crate::{
 /// What a shelf of a fridge holds, unless somebody says otherwise.
 const CAPACITY: u32 = 100;
 
-register! { member("/desk/do/barcode", composed(assign)); }
+register! { member("/desk/do/barcode", ANY, composed(assign)); }
 
 /// The fields that a product's form has if the site has a fridge.
 pub(super) fn fields(admin: &Admin, product: &Product) -> Markup {

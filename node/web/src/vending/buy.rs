@@ -24,10 +24,10 @@ use crate::{
 const FORM_BYTES_MAX: usize = 4 * 1024;
 
 register! {
-    public("/m/{machine}/buy", post(choose));
-    public("/pay/{vend}/call", post(call));
-    public("/pay/{vend}/cancel", post(cancel));
-    public("/pay/{vend}/play", post(play));
+    public("/m/{machine}/buy", NONE, post(choose));
+    public("/pay/{vend}/call", NONE, post(call));
+    public("/pay/{vend}/cancel", NONE, post(cancel));
+    public("/pay/{vend}/play", NONE, post(play));
 }
 
 /// Keeps other sites from buying on behalf of their visitors.

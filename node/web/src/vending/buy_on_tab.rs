@@ -22,8 +22,8 @@ use crate::identity::freeze;
 const MACHINES_MAX: usize = 5;
 
 register! {
-    member("/me/buy", get(page).post(submit)).help("members/buy").tab(20, || t!("tabs-buy"));
-    member("/me/buy/{machine}", get(page).post(submit));
+    member("/me/buy", ANY, get(page).post(submit)).help("members/buy").tab(20, || t!("tabs-buy"));
+    member("/me/buy/{machine}", ANY, get(page).post(submit));
 }
 
 /// Replaces the public prices with the member's own.

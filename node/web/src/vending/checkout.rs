@@ -35,7 +35,7 @@ use crate::{
 const AGAIN_S: u32 = 3;
 const AGAIN_LATE_S: u32 = 60;
 
-register! { public("/pay/{vend}", get(page)).help("members/buy"); }
+register! { public("/pay/{vend}", NONE, get(page)).help("members/buy"); }
 
 /// The claim code in the query string with its key, if it belongs to this vend.
 pub(super) fn claim_of(query: Option<&str>, vend: &Vend) -> Option<(String, ClaimKey)> {

@@ -29,7 +29,7 @@ use crate::{
     identity::freeze,
 };
 
-register! { member("/me/fridge/{machine}", get(page)).help("members/buy").under("/me/buy"); }
+register! { member("/me/fridge/{machine}", ANY, get(page)).help("members/buy").under("/me/buy"); }
 
 /// A fridge with one unit of each product, at the member's prices.
 struct Fridge {

@@ -35,9 +35,9 @@ pub(super) const PATH: &str = "/desk/product-import";
 const CAPACITY: u32 = 100;
 
 register! {
-    member(PATH, with_file(get(page).post(upload::receive))).help("treasurers/move-in").under("/desk/products");
-    member("/desk/product-import/{upload}", get(review));
-    member("/desk/do/import-products", composed(run));
+    member(PATH, ANY, with_file(get(page).post(upload::receive))).help("treasurers/move-in").under("/desk/products");
+    member("/desk/product-import/{upload}", ANY, get(review));
+    member("/desk/do/import-products", ANY, composed(run));
 }
 
 async fn page(admin: Admin) -> Result<Response, ErrorPage> {

@@ -12,7 +12,7 @@ use dctrl_proto::v1::{Refusal, RefusalCode, Vend};
 
 use crate::{AppState, common::error::ErrorPage};
 
-register! { public("/pay/{vend}/live", get(changes)); }
+register! { public("/pay/{vend}/live", NONE, get(changes)); }
 
 /// A string that changes whenever the vend's page would.
 fn version(vend: &Vend, is_down: bool) -> String {

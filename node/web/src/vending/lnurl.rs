@@ -38,8 +38,8 @@ use crate::{
 const SCAN_LIFE: Duration = Duration::from_secs(90);
 
 register! {
-    public("/m/{machine}/{slot}/lnurl", get(slot));
-    public("/.well-known/lnurlp/{member}", get(address));
+    public("/m/{machine}/{slot}/lnurl", NONE, get(slot));
+    public("/.well-known/lnurlp/{member}", NONE, get(address));
 }
 
 /// The link that makes a wallet ask this URL.

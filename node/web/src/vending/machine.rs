@@ -28,7 +28,7 @@ use crate::{
     forms::Form,
 };
 
-register! { member("/desk/machines/{machine}", get(page)); }
+register! { member("/desk/machines/{machine}", ANY, get(page)); }
 
 async fn page(mut admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
     let view = admin

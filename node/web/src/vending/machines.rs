@@ -21,7 +21,7 @@ use crate::{
 };
 
 register! {
-    member("/desk/machines", get(page)).help("installers/troubleshooting")
+    member("/desk/machines", ANY, get(page)).help("installers/troubleshooting")
         .menu(Group::Shop, 20, || t!("menu-machines"),
             |it| it.may_read() || it.may_sign::<v1::SlotVisit>());
 }

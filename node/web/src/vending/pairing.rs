@@ -42,9 +42,9 @@ use dctrl_proto::v1::SiteId;
 const REQUEST_BYTES_MAX: usize = 8 << 10;
 
 register! {
-    public(dctrl_auth::machine_pairing::PATH, post(announce));
-    member("/desk/pair", get(page)).help("installers/pair").under("/desk/machines");
-    member("/desk/do/pair", composed(pair));
+    public(dctrl_auth::machine_pairing::PATH, NONE, post(announce));
+    member("/desk/pair", ANY, get(page)).help("installers/pair").under("/desk/machines");
+    member("/desk/do/pair", ANY, composed(pair));
 }
 
 pub(crate) struct Pairings {

@@ -16,7 +16,7 @@ use crate::{
     },
 };
 
-register! { public("/m/{machine}/photos", get(of_machine)); }
+register! { public("/m/{machine}/photos", NONE, get(of_machine)); }
 
 /// The paths of small pictures, by product id.
 pub(crate) type Photos = BTreeMap<String, String>;

@@ -22,7 +22,7 @@ pub(super) const PATH: &str = "/desk/stock";
 /// How many stops the form for a route has.
 const STOPS_MAX: usize = 20;
 
-register! { member(PATH, get(page)).help("club/restock").under("/desk/machines"); }
+register! { member(PATH, ANY, get(page)).help("club/restock").under("/desk/machines"); }
 
 /// Loads the stops that the user may restock. The API may return more.
 pub(super) async fn own(admin: &Admin, request: GetPickListRequest) -> Result<PickList, Refusal> {

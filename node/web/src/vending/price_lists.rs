@@ -30,8 +30,8 @@ use crate::{
 };
 
 register! {
-    member("/desk/prices", get(page)).help("club/products").under("/desk/products");
-    member("/desk/do/prices", composed(save));
+    member("/desk/prices", ANY, get(page)).help("club/products").under("/desk/products");
+    member("/desk/do/prices", ANY, composed(save));
 }
 
 type Products = BTreeMap<String, Product>;

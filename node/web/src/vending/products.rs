@@ -36,10 +36,10 @@ use crate::{
 const PHOTO_SIDE: u32 = 1024;
 
 register! {
-    member("/desk/products", get(page)).help("club/products")
+    member("/desk/products", ANY, get(page)).help("club/products")
         .menu(Group::Shop, 10, || t!("menu-products"), Admin::may_sign::<ProductSet>);
-    member("/desk/products/{product}", get(one));
-    member("/desk/do/product", with_file(composed(save)));
+    member("/desk/products/{product}", ANY, get(one));
+    member("/desk/do/product", ANY, with_file(composed(save)));
     search_link("product", |user, hit| Some(match user.sites(Permission::Prices).next() {
         Some(_) => format!("/desk/products/{}", hit.id),
         None => "/me/buy".to_owned(),

@@ -30,7 +30,7 @@ const SEARCHED_MAX: u32 = 200;
 const TAKE_MS: u64 = 2 * 60 * 1000;
 
 register! {
-    member("/me/purchase/{vend}", get(page)).help("members/buy").under("/me/buy");
+    member("/me/purchase/{vend}", ANY, get(page)).help("members/buy").under("/me/buy");
     member_history(20, |admin, profile| Box::pin(member_history(admin, profile)));
 }
 

@@ -18,7 +18,7 @@ use crate::{
 
 const VISITS_SHOWN: usize = 20;
 
-register! { member("/desk/stock/{machine}", get(page)); }
+register! { member("/desk/stock/{machine}", ANY, get(page)); }
 
 fn name(one: &PickSlot) -> &str {
     one.slot.as_ref().map_or("", |slot| &slot.slot)

@@ -18,8 +18,8 @@ use crate::{
 };
 
 register! {
-    public("/shop", get(machines)).help("members/buy");
-    public("/m/{machine}", get(machine)).help("members/buy");
+    public("/shop", NONE, get(machines)).help("members/buy");
+    public("/m/{machine}", ANY, get(machine)).help("members/buy");
 }
 
 pub(crate) async fn machines(State(app): State<Arc<AppState>>) -> Result<Response, ErrorPage> {

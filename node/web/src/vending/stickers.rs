@@ -13,7 +13,7 @@ use crate::{
     },
 };
 
-register! { member("/desk/machines/{machine}/codes", get(page)); }
+register! { member("/desk/machines/{machine}/codes", ANY, get(page)); }
 
 async fn page(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPage> {
     let mut view = admin

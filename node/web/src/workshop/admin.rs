@@ -26,7 +26,7 @@ use crate::{
 pub(super) const PATH: &str = "/desk/workshop";
 
 register! {
-    member(PATH, get(page)).help("club/workshop")
+    member(PATH, ANY, get(page)).help("club/workshop")
         .menu(Group::Access, 30, || t!("workshop"), |it| it.can(Permission::Read) && is_on(it))
         .setting(45, || t!("workshop"), || t!("workshop-about"), |it| it.can(Permission::Machines) && it.club().is_some());
 }

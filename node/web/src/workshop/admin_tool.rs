@@ -17,7 +17,7 @@ use crate::{
 };
 
 register! {
-    member("/desk/tools/{tool}", get(page)).help("club/workshop").under("/desk/workshop");
+    member("/desk/tools/{tool}", ANY, get(page)).help("club/workshop").under("/desk/workshop");
 }
 
 pub(super) fn path(tool: &Tool) -> String {

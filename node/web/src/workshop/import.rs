@@ -32,9 +32,9 @@ use crate::{
 pub(super) const PATH: &str = "/desk/training-import";
 
 register! {
-    member(PATH, with_file(get(page).post(upload::receive))).help("club/trainings").under("/desk/workshop");
-    member("/desk/training-import/{upload}", get(review));
-    member("/desk/do/import-trainings", composed(run));
+    member(PATH, ANY, with_file(get(page).post(upload::receive))).help("club/trainings").under("/desk/workshop");
+    member("/desk/training-import/{upload}", ANY, get(review));
+    member("/desk/do/import-trainings", ANY, composed(run));
 }
 
 async fn page(admin: Admin) -> Result<Response, ErrorPage> {

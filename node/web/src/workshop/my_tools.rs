@@ -23,7 +23,7 @@ pub(super) const PATH: &str = "/me/tools";
 const SESSIONS_MAX: usize = 10;
 
 register! {
-    member(PATH, get(page)).help("members/tools").under("/me");
+    member(PATH, ANY, get(page)).help("members/tools").under("/me");
     section(MyPage::Home, 25, |user| Box::pin(summary(user)));
 }
 

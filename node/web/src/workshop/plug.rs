@@ -20,7 +20,7 @@ use crate::{
 };
 
 register! {
-    member("/desk/do/connect-tool", composed(connect));
+    member("/desk/do/connect-tool", ANY, composed(connect));
 }
 
 fn name(text: &str) -> String {

@@ -26,8 +26,8 @@ pub(super) const PATH: &str = "/desk/workshop/report";
 const LOG: &str = "/desk/workshop/log";
 
 register! {
-    member(PATH, get(page));
-    member(LOG, get(log));
+    member(PATH, ANY, get(page));
+    member(LOG, ANY, get(log));
 }
 
 async fn page(admin: Admin) -> Result<Response, ErrorPage> {

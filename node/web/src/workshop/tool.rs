@@ -31,7 +31,7 @@ pub(super) use booking::cancel;
 const START_MS: u64 = 20_000;
 
 register! {
-    member("/me/tools/{tool}", get(page));
+    member("/me/tools/{tool}", ANY, get(page));
 }
 
 pub(super) fn path(id: &str) -> String {

@@ -32,7 +32,7 @@ use crate::{
 const SHOWN_MAX: usize = 50;
 
 register! {
-    member("/me/trainings/{training}", get(page)).help("club/trainings").under("/me");
+    member("/me/trainings/{training}", ANY, get(page)).help("club/trainings").under("/me");
     member_card(45, |admin, person| Box::pin(member_card(admin, person)));
 }
 

@@ -1,13 +1,15 @@
 //! Checks a club's secrets for Stripe, and keeps them in the vault.
 //!
-//! Their path names the Stripe account. So a key has no effect until a treasurer has signed that the
-//! club uses that account.
+//! A key that somebody has typed waits in memory, until they have signed that the club uses its account.
+
+use std::time::{Duration, Instant};
 
 use dctrl_cards::stripe::{self, KeyKind, Stripe};
 use dctrl_cards::{Error, Ledger, Provider, ProviderError};
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::query::{self, CardClub};
-use dctrl_proto::v1::{CardAccount, Club, Refusal, RefusalCode, SiteId};
+use dctrl_proto::protocol_version::Change;
+use dctrl_proto::v1::{CardAccount, Club, MemberId, Refusal, RefusalCode, SiteId};
 use dctrl_ui::t;
 use dctrl_vault::{Asker, Secret};
 
@@ -16,7 +18,19 @@ use super::{Cards, refusal};
 const KEY: &str = "key";
 const WEBHOOK: &str = "webhook";
 
-/// An account whose key is in the vault.
+/// A key that waits for its `card.set`.
+pub(super) struct Offered {
+    account_id: String,
+    key: Secret,
+    /// The `set_height` of the club's account when it was typed.
+    after_height: u64,
+    at: Instant,
+}
+
+/// How long a form may take to be signed.
+const OFFER_LIFE: Duration = Duration::from_secs(60 * 60);
+
+/// An account whose key suits the club.
 #[derive(Clone, Debug)]
 pub struct Connected {
     /// As in `card.set`.
@@ -60,9 +74,32 @@ impl Cards {
     }
 
     pub(super) async fn stripe(&self, it: &CardClub) -> Result<Stripe, Error> {
+        self.take_offered(&it.account).await?;
         let missing = || ProviderError::Key(t!("recorded-cards-key-missing"));
         let key = self.secret(&it.account, KEY).await?.ok_or_else(missing)?;
         Ok(self.with_key(&it.club, &key))
+    }
+
+    /// Moves a key into the vault once whoever has typed it has signed for its account.
+    pub(super) async fn take_offered(&self, account: &CardAccount) -> Result<(), Refusal> {
+        let (site_id, mut offered) = (&account.site_id, self.offered.lock().await);
+        offered.retain(|_, it| it.at.elapsed() < OFFER_LIFE);
+        // Protocol version 3 does not say who has signed.
+        let names_signer = || Change::Credentials.is_in(self.read(query::meta).rules);
+        let signed = offered.iter().find(|((at, by_id), it)| {
+            (at, &it.account_id) == (site_id, &account.account_id)
+                && ((*by_id == account.by_id && it.after_height < account.set_height)
+                    || !names_signer())
+        });
+        if let Some((id, it)) = signed {
+            let id = id.clone();
+            self.store(path(site_id, &it.account_id, KEY), it.key.clone())
+                .await?;
+            self.forget(site_id, Some(&account.account_id)).await?;
+            offered.remove(&id);
+            self.ask_for_poll(site_id);
+        }
+        Ok(())
     }
 
     fn with_key(&self, club: &Club, key: &Secret) -> Stripe {
@@ -79,11 +116,16 @@ impl Cards {
         matches!(self.secret(account, WEBHOOK).await, Ok(Some(_)))
     }
 
-    /// Tries a key that a treasurer has typed, and keeps it if it suits the club.
+    /// Tries a key that a member has typed, and holds it for their `card.set` if it suits the club.
     ///
     /// # Errors
     /// What is wrong with the key or its account, in the reader's language.
-    pub async fn connect(&self, club: &Club, typed: &Secret) -> Result<Connected, Refusal> {
+    pub async fn connect(
+        &self,
+        club: &Club,
+        by_id: &MemberId,
+        typed: &Secret,
+    ) -> Result<Connected, Refusal> {
         let (key, site_id) = (cleaned(typed), &club.site_id);
         match KeyKind::of(key.expose()) {
             KeyKind::Publishable => return Err(invalid(t!("cards-key-publishable"))),
@@ -118,32 +160,25 @@ impl Cards {
             }
             self.wind_up(site_id).await?;
         }
-        let kept = in_use
-            .map(|it| it.account_id)
-            .into_iter()
-            .chain([account.id.clone()]);
-        self.forget(site_id, kept.collect()).await?;
-        self.store(path(site_id, &account.id, KEY), key).await?;
-        // After a disconnection that the worker was too slow to see, nothing else would start a poll.
-        self.ask_for_poll(site_id);
+        let it = Offered {
+            account_id: account.id.clone(),
+            key,
+            after_height: in_use.map_or(0, |it| it.set_height),
+            at: Instant::now(),
+        };
+        self.offered
+            .lock()
+            .await
+            .insert((site_id.clone(), by_id.clone()), it);
         Ok(Connected {
             account_id: account.id,
             since_ms,
         })
     }
 
-    /// Ends what is under way at a club's account, and deletes its secrets.
-    ///
-    /// # Errors
-    /// If something is still under way, or the vault is sealed.
-    pub async fn disconnect(&self, site_id: &SiteId) -> Result<(), Refusal> {
-        self.wind_up(site_id).await?;
-        self.forget(site_id, Vec::new()).await
-    }
-
-    /// Deletes a club's secrets, except those of the accounts that are `kept`.
-    async fn forget(&self, site_id: &SiteId, kept: Vec<String>) -> Result<(), Refusal> {
-        let kept = Vec::from_iter(kept.iter().map(|id| path(site_id, id, "")));
+    /// Deletes a club's secrets, except those of the account that is `kept`.
+    pub(super) async fn forget(&self, site_id: &SiteId, kept: Option<&str>) -> Result<(), Refusal> {
+        let kept = kept.map(|id| path(site_id, id, ""));
         let folder = folder(site_id);
         let forgotten = self.vault.ask(move |it, now| {
             let vault = it.vault.unsealed()?;

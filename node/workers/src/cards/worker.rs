@@ -48,6 +48,8 @@ impl Worker for CardWorker {
             let clubs = self.cards.client.read(query::card_clubs).await;
             for club in clubs {
                 let site_id = club.account.site_id.clone();
+                // A sealed vault shows in the poll.
+                let _ = self.cards.take_offered(&club.account).await;
                 let mut polled = before.remove(&site_id).unwrap_or_default();
                 waits.push(self.attend(context, club, &mut polled).await);
                 self.polled.insert(site_id, polled);
@@ -55,6 +57,7 @@ impl Worker for CardWorker {
             for site_id in before.keys() {
                 context.health().clear(&alert(site_id));
                 self.cards.clubs().remove(site_id);
+                self.cards.forget(site_id, None).await?;
             }
             Ok(waits.into_iter().min().map_or(Next::Idle, Next::After))
         })

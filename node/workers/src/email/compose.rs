@@ -25,7 +25,7 @@ use dctrl_ui::{
 
 use super::delivery::Email;
 use super::dues::{card_failure, debit_notice, invoice_values, papers, thanks};
-use super::membership;
+use super::{membership, security};
 
 /// How emails link to this node's pages.
 pub struct Links {
@@ -56,7 +56,7 @@ fn context(state: &dyn StateRead, node: &str, id: u64) -> Option<EmailContext> {
 /// Whose details [`draft`] needs, the recipient first. Nothing if the email is not this node's to send.
 pub(super) fn persons(state: &dyn StateRead, node: &str, id: u64) -> Option<Vec<Person>> {
     let matter = context(state, node, id)?;
-    let other = membership::other_person(&matter);
+    let other = membership::other_person(&matter).or_else(|| security::other_person(&matter.mail));
     Some(
         [matter.mail.member_id]
             .iter()
@@ -120,6 +120,11 @@ fn written(
         MailKind::Donation => ("/me".to_owned(), thanks(!attachments.is_empty())),
         MailKind::Price | MailKind::Membership | MailKind::Board => {
             membership::told(&matter, other_name)
+        }
+        MailKind::Security => {
+            let (path, what, template) = security::told(&matter, other_name);
+            matter.template = Some(template);
+            (path, what)
         }
         _ => told(state, &matter, &mail)?,
     };

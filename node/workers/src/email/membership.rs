@@ -68,7 +68,7 @@ pub(super) fn told(matter: &EmailContext, other_name: Option<String>) -> (String
     }
 }
 
-/// Has emails about a minor's dues and membership go to their guardian.
+/// Works out where an email goes. Those about a minor's dues and membership go to their guardian.
 pub(super) fn address(matter: &EmailContext, details: &mut PersonalDetails) {
     use MailKind::{Accepted, Card, Debit, Declined, Documents, Membership, Notice, Price};
     let kind = matter.mail.kind();
@@ -77,10 +77,13 @@ pub(super) fn address(matter: &EmailContext, details: &mut PersonalDetails) {
             Accepted, Card, Debit, Declined, Documents, Membership, Notice, Price,
         ]
         .contains(&kind);
-    if is_for_guardian
-        && !details.guardian_mail.is_empty()
-        && details.is_minor(matter.club.clocks().day(now_ms()))
-    {
-        details.mail.clone_from(&details.guardian_mail);
-    }
+    let today = matter.club.clocks().day(now_ms());
+    let address = match matter.mail.former_version {
+        0 if is_for_guardian && !details.guardian_mail.is_empty() && details.is_minor(today) => {
+            &details.guardian_mail
+        }
+        0 => details.mail_on(today),
+        version => details.earlier_at(version).map_or("", |it| &it.mail),
+    };
+    details.mail = address.to_owned();
 }

@@ -13,7 +13,7 @@ const REASONS: &[(&str, &str)] = &[
     ),
     (
         "server_key.set",
-        "It needs a real signature of a member's key, and this world's signatures are not real.",
+        "It needs a signature of a member's key, which only the set-up makes.",
     ),
     (
         "vend.call",

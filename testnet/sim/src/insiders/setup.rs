@@ -3,8 +3,10 @@
 use anyhow::{Context, Result, anyhow, ensure};
 use bitcoin::bech32::Hrp;
 use bitcoin::hex::DisplayHex;
+use dctrl_consensus::crypto::{Ed25519Signer, Signer};
 use dctrl_ledger::query;
 use dctrl_proto::action::Role;
+use dctrl_proto::server::key_proof_bytes;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     Copayer, DepthRule, Genesis, MoneyPolicy, PayoutRules, PayoutTier, Policy, Sats, SiteOwner,
@@ -18,7 +20,7 @@ use super::federation::{Act, Federation};
 use super::generator::bolt11;
 use super::world::World;
 use crate::copayer_keys;
-use crate::payouts::founding::{START_MS, bare, key, member, node, policy};
+use crate::payouts::founding::{START_MS, bare, key, member, node, policy, seed};
 
 const DAY_MS: u32 = 86_400_000;
 
@@ -93,6 +95,7 @@ fn genesis(protocol_version: u32) -> Genesis {
 
 pub(super) fn found(protocol_version: u32) -> Result<World> {
     let mut world = World::new(Federation::new(&genesis(protocol_version))?);
+    world.name_operators()?;
     for (operator, site, seat, people) in [
         ("olga", "north", 0, &["alice", "dave", "eve"][..]),
         ("mallory", "south", HOSTILE_SEAT, &["cashier", "pupa"]),
@@ -188,6 +191,20 @@ impl World {
             .context("the key can no longer sign")?;
         ensure!(receipt.refusal.is_none(), "{:?}", receipt.refusal);
         Ok(receipt.subject)
+    }
+
+    /// Has each node say who runs it.
+    fn name_operators(&mut self) -> Result<()> {
+        for (seat, operator) in ["olga", "olga", "otto", "mallory"].into_iter().enumerate() {
+            let node = format!("node-{seat}");
+            let bytes = key_proof_bytes(&self.federation.cluster, &cast::key(&node));
+            let proof = Ed25519Signer::from_seed(&seed(cast::party(operator)))
+                .sign(&bytes)
+                .0;
+            let set = json!({"key": hex_key(operator), "proof": proof.to_lower_hex_string()});
+            self.must(&node, "server_key.set", &set)?;
+        }
+        Ok(())
     }
 
     /// Ordinary business at the end of a run, which shows what the hostile side has prepared.

@@ -9,6 +9,7 @@ use anyhow::Result;
 use bitcoin::hex::DisplayHex;
 use dctrl_ledger::Changed;
 use dctrl_proto::action::{Description, Role};
+use dctrl_proto::consent::Pending;
 use dctrl_proto::v1::Node;
 use prost_reflect::Value;
 use serde_json::json;
@@ -132,8 +133,11 @@ impl World {
 
     fn name_custodians(&mut self, nodes: &[&str]) -> Result<()> {
         self.focus(cast::key("node-3"), "alice", "north");
-        self.must("olga", "club.set", &club("north", nodes))
-            .map(drop)
+        let subject = self.must("olga", "club.set", &club("north", nodes))?;
+        if let Some(Pending::Offer(id)) = Pending::of(&subject) {
+            self.must("mallory", "offer.accept", &json!({"offer_id": id}))?;
+        }
+        Ok(())
     }
 
     /// Mallory's node is a data custodian of Olga's club, until the club does without it.

@@ -175,7 +175,11 @@ fn table(list: &ApiKeyList) -> String {
             key.topics.join(","),
             or_dash(&key.personal_fields.join(",")).to_owned(),
             key.node.clone(),
-            when(key.expires_at_ms),
+            if key.is_stopped {
+                "stopped".to_owned()
+            } else {
+                when(key.expires_at_ms)
+            },
             when(key.used_at_ms),
         ]);
     }

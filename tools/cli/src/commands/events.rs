@@ -152,6 +152,7 @@ pub(super) fn what(body: &BusBody) -> String {
         Event::TopUp(one) => one.top_up.as_ref().map_or_else(String::new, |top_up| {
             format!("{} tops up at {}", top_up.member_id, top_up.address)
         }),
+        Event::Credential(one) => super::credentials::line(one),
         Event::Offer(one) => super::offers::line(one),
         Event::Refund(one) => one.refund.as_ref().map_or_else(String::new, refund),
         Event::Invoice(one) => one.invoice.iter().map(super::lightning::line).collect(),

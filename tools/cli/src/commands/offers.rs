@@ -13,7 +13,7 @@ use super::records;
 use crate::context::Context;
 use crate::failure::Failure;
 
-/// Roles, memberships, credit and moves of machines that wait for a member's consent.
+/// Roles, memberships, credit, custody and moves of machines that wait for a member's consent.
 #[derive(Debug, Subcommand)]
 pub enum OffersCommand {
     /// List offers made to you or by your sites

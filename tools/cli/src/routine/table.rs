@@ -11,6 +11,7 @@ pub(super) const ROUTINES: &[Routine] = &[
     routine::<v1::BarcodeDismiss>("stock dismiss-barcode", "machine_id barcode"),
     routine::<v1::AddonRemove>("addons remove", "site_id id"),
     routine::<v1::ChainsClose>("side-chains close", "name"),
+    routine::<v1::CustodyEnd>("club end-custody", "site_id node"),
     routine::<v1::ContractNotice>("contracts notice", "contract_id"),
     routine::<v1::DebtSettle>("debts settle", "--sats").about("Pay what you owe from your tab"),
     routine::<v1::DecisionWithdraw>("decisions withdraw", "decision_id")

@@ -7,6 +7,7 @@ pub mod cards;
 pub mod cash;
 pub mod contract;
 pub mod cover;
+pub mod credential;
 pub mod decisions;
 pub mod door;
 pub mod dues;

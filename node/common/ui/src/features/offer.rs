@@ -18,6 +18,9 @@ pub fn terms(offer: &Offer) -> String {
             to_site = offer.to_site_id
         );
     }
+    if !offer.node.is_empty() {
+        return t!("custody-offer", node = offer.node, site = site);
+    }
     if let Some(limits) = &offer.limits {
         let (credit, by) = (sats(limits.credit_limit_sats), &offer.offered_by);
         return t!("offer-may-owe-up-to", who = who, credit = credit, by = by);

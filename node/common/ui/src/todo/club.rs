@@ -32,6 +32,32 @@ pub(super) fn cards(person: &Person<'_>, records: &[Event]) -> Vec<Todo> {
     lost.collect()
 }
 
+/// What dismissed people and lost devices have left behind.
+pub(super) fn reviews(person: &Person<'_>, records: &[Event]) -> Vec<Todo> {
+    let at_site = |site_id: SiteId| {
+        let waiting = records.iter().filter_map(|event| match event {
+            Event::Credential(it) if it.site_id == site_id => Some(it),
+            _ => None,
+        });
+        let (count, stopped) = (
+            waiting.clone().count(),
+            waiting.filter(|it| it.is_stopped).count(),
+        );
+        let todo = Todo::new(
+            t!("review-to-do", count = count),
+            t!("review-to-do-stopped", count = stopped),
+        )
+        .at(format!("/desk/review?site={site_id}"), t!("to-do-review"))
+        .by(format!("dctrl credentials list {site_id}"));
+        (count > 0).then_some(todo)
+    };
+    person
+        .sites(Permission::Manage)
+        .into_iter()
+        .filter_map(at_site)
+        .collect()
+}
+
 pub(super) async fn list<S: Source>(
     source: &S,
     person: &Person<'_>,

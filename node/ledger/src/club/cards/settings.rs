@@ -2,11 +2,12 @@
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::books::STRIPE;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{CardAccount, CardChecked, CardSet, Refusal};
 
 use super::{may_take_over, not_named, require_account};
 use crate::club::bank::for_treasurer;
-use crate::club::{dues, treasury};
+use crate::club::{dues, payment_accounts, treasury};
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, precond};
@@ -32,10 +33,12 @@ impl Action for CardSet {
         ensure(
             self.node.is_empty() || club.keepers.contains(&self.node),
             || precond(reason!("card.custodian")),
-        )
+        )?;
+        payment_accounts::require_cards(view, caller, self)
     }
 
-    fn execute(self, (): (), scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, (): (), scope: &mut Scope<'_>, caller: &Caller) -> String {
+        payment_accounts::cards_set(scope, caller, &self);
         let (site_id, now_ms) = (self.site_id, scope.time_ms());
         let same =
             card_accounts::find(scope, &site_id).filter(|it| it.account_id == self.account_id);
@@ -51,12 +54,16 @@ impl Action for CardSet {
             },
             ..CardAccount::default()
         });
-        let account = CardAccount {
+        let mut account = CardAccount {
             node: self.node,
             is_on: self.is_on,
             takes_guests: self.takes_guests,
             ..before
         };
+        if scope.has(Change::Credentials) {
+            (account.by_id, account.set_height) =
+                (caller.signing_member().id.clone(), scope.height());
+        }
         card_accounts::save(scope, account);
         treasury::settings::list_account(scope, &site_id, STRIPE);
         site_id.into()

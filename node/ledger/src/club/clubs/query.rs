@@ -1,5 +1,6 @@
 //! Reads of clubs and memberships.
 
+use dctrl_proto::credential::ADDRESS;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     ApiKey, CallerReply, Club, ClubReply, DuesInvoice, GetClubRequest, ListMembershipsRequest,
@@ -14,6 +15,7 @@ use crate::core::audience::{self, Reader};
 use crate::core::refuse::{denied, ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::{page, tables};
+use crate::identity::credentials;
 use crate::identity::persons::{self, custodians};
 use crate::identity::sites::{self, rights};
 use crate::identity::{club_records, members, visibility};
@@ -151,7 +153,10 @@ pub(crate) fn view(state: &dyn StateRead, member_id: &MemberId) -> MembershipVie
             })
             .collect(),
         membership,
-        is_mail_unconfirmed: person.has_mail() && !persons::addresses::is_vouched(state, member_id),
+        is_mail_unconfirmed: person.has_mail()
+            && (person.is_mail_stopped || !persons::addresses::is_vouched(state, member_id)),
+        is_mail_from_staff: credentials::find(state, ADDRESS, member_id)
+            .is_some_and(|it| person.has_mail() && persons::addresses::is_from_staff(&it)),
         person: Some(person),
         credit_sats: dues::money::credit_sats(state, member_id),
         has_key: members::find(state, member_id)

@@ -2,19 +2,65 @@
 
 use std::collections::BTreeSet;
 
-use dctrl_proto::v1::{Fob, MemberId, SiteId};
+use dctrl_proto::credential::{FOB, FOB_ELSEWHERE};
+use dctrl_proto::protocol_version::Change;
+use dctrl_proto::v1::{Credential, Fob, MemberId, SiteId};
 
 use crate::StateRead;
 use crate::club::fobs::{self, keys};
+use crate::core::credential::{Fate, Kind};
 use crate::core::migration::Migration;
-use crate::core::money::DAY_MS;
 use crate::core::scope::Scope;
 use crate::core::tables;
+use crate::identity::credentials::{self, devices};
 use crate::identity::foreign_members;
 use crate::identity::sites::{self, rights};
 
-/// How long a device may have been in the wrong hands before its member acts.
-const LOSS_NOTICED_MS: u64 = 30 * DAY_MS;
+/// Dismissed staff may have kept it.
+pub(super) static GIVEN: Kind = Kind {
+    name: FOB,
+    fate: Fate::Lingers(|scope, it, is_on| {
+        let mut fob = fob_of(scope, it);
+        fob.revoked = !is_on;
+        fobs::save(scope, &fob);
+        if !is_on {
+            block_all(scope, &fob.member_id, |other| other.origin == fob.id);
+        }
+    }),
+    end: |scope, it| fobs::revoke(scope, fob_of(scope, it)),
+    is_in_lists: true,
+    ..Kind::DEFAULT
+};
+
+/// Nobody can check which fob was held to the reader, so it may have been a thief's own.
+pub(super) static ALLOWED: Kind = Kind {
+    name: FOB_ELSEWHERE,
+    end: |scope, it| fobs::block(scope, fob_of(scope, it)),
+    is_in_lists: true,
+    ..Kind::DEFAULT
+};
+
+fn fob_of(state: &dyn StateRead, it: &Credential) -> Fob {
+    let id = hex::decode(&it.id).expect("a fob's id was written in hexadecimal");
+    tables::must(fobs::find(state, &id))
+}
+
+/// Deletes the record of a fob that is blocked for good, or removed.
+pub(super) fn forget(scope: &mut Scope<'_>, fob: &Fob) {
+    let kind = if fob.origin.is_empty() {
+        FOB
+    } else {
+        FOB_ELSEWHERE
+    };
+    credentials::forget(scope, kind, &hex::encode(&fob.id));
+}
+
+/// Whether a fob is blocked, and no confirmation could bring it back.
+fn is_blocked_for_good(scope: &Scope<'_>, fob: &Fob) -> bool {
+    fob.revoked
+        && !(scope.has(Change::Credentials)
+            && credentials::find(scope, FOB, &hex::encode(&fob.id)).is_some())
+}
 
 pub(in crate::club) static EXISTING: Migration = Migration {
     name: "fobs-of-former-sites",
@@ -31,7 +77,10 @@ pub(in crate::club) static EXISTING: Migration = Migration {
 /// the member had allowed.
 fn review(scope: &mut Scope<'_>, member_id: &MemberId, given: Vec<Fob>) {
     let mut ended = BTreeSet::new();
-    for mut fob in given.into_iter().filter(|fob| !fob.revoked) {
+    for mut fob in given {
+        if is_blocked_for_good(scope, &fob) {
+            continue;
+        }
         if sites::find(scope, &fob.site_id).is_none() {
             ended.insert(fob.id.clone());
             fobs::block(scope, fob);
@@ -58,7 +107,7 @@ fn review_one(scope: &mut Scope<'_>, fob: Fob) {
 
 fn block_all(scope: &mut Scope<'_>, member_id: &MemberId, has_ended: impl Fn(&Fob) -> bool) {
     for fob in fobs::of(scope, member_id) {
-        if !fob.revoked && has_ended(&fob) {
+        if has_ended(&fob) && !is_blocked_for_good(scope, &fob) {
             fobs::block(scope, fob);
         }
     }
@@ -70,7 +119,9 @@ pub(in crate::club) fn member_left_site(
     site_id: &SiteId,
 ) {
     let mut given = fobs::of(scope, member_id);
-    given.retain(|fob| !fob.revoked && sites::is_within(scope, &fob.site_id, site_id));
+    given.retain(|fob| {
+        !is_blocked_for_good(scope, fob) && sites::is_within(scope, &fob.site_id, site_id)
+    });
     review(scope, member_id, given);
 }
 
@@ -96,11 +147,10 @@ pub(crate) fn release(
     });
 }
 
-/// Takes back a member's recent uses of `fob.allow`, because they have lost a device. Nobody can
-/// check which fob was held to the reader, so it may have been the thief's own.
+/// Takes back a member's recent uses of `fob.allow`, because they have lost a device that they cannot name.
 pub(crate) fn device_lost(scope: &mut Scope<'_>, member_id: &MemberId) {
-    let since_ms = scope.time_ms().saturating_sub(LOSS_NOTICED_MS);
+    let now_ms = scope.time_ms();
     block_all(scope, member_id, |fob| {
-        !fob.origin.is_empty() && fob.added_ms >= since_ms
+        !fob.origin.is_empty() && devices::is_recent(fob.added_ms, now_ms)
     });
 }

@@ -142,10 +142,10 @@ impl Action for DocumentsAccept {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Membership, Refusal> {
-        caller.require_own_key_unless(!caller.is_from_staff())?;
+        caller.require_no_staff_key()?;
         let mut how = Acceptance {
             time_ms: view.time_ms,
-            by_email: caller.is_everyday,
+            by_email: caller.is_everyday(),
             ..Acceptance::default()
         };
         if caller.member_id()? != self.member_id {

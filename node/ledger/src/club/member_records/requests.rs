@@ -56,7 +56,7 @@ impl Action for ErasureRequest {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Membership, Refusal> {
-        caller.require_own_key_unless(!caller.is_from_staff())?;
+        caller.require_no_staff_key()?;
         let mut membership = club_records::membership(view.state, caller.member_id()?)?;
         club_records::require_unreleased(&membership)?;
         ensure(

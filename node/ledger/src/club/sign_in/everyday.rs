@@ -2,6 +2,7 @@
 
 use dctrl_proto::action::Role;
 use dctrl_proto::member_key::{EVERYDAY_KEY_MS, LINK_MS};
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     Club, EverydaySet, KeyIssue, KeyLimits, KeyOrigin, MailKind, Member, MemberId, MemberKey,
@@ -15,6 +16,7 @@ use crate::core::refuse::{denied, ensure, exhausted, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
+use crate::identity::credentials::devices;
 use crate::identity::members::limits::PerDay;
 use crate::identity::persons::{self, custodians};
 use crate::identity::sites::rights;
@@ -80,7 +82,7 @@ fn origin(
     ensure(is_fresh(view, issue.requested_ms, last_ms, LINK_MS), || {
         precond(reason!("sign_in.link"))
     })?;
-    Ok(KeyOrigin::Email)
+    super::authority::of_link(view, caller, issue)
 }
 
 impl Action for KeyIssue {
@@ -117,10 +119,11 @@ impl Action for KeyIssue {
         if member.keys.iter().filter(|one| one.is_everyday()).count() >= KEYS_MAX {
             drop_oldest(&mut member, MemberKey::is_everyday);
         }
+        let until_ms = Some(self.until_ms).filter(|ms| *ms > 0).unwrap_or(u64::MAX);
         member.keys.push(MemberKey {
             key: self.key.clone(),
             limits: Some(KeyLimits {
-                expires_at_ms: view.time_ms + EVERYDAY_KEY_MS,
+                expires_at_ms: until_ms.min(view.time_ms + EVERYDAY_KEY_MS),
                 ..KeyLimits::default()
             }),
             since_ms: view.time_ms,
@@ -171,7 +174,10 @@ impl Action for EverydaySet {
         Ok(member)
     }
 
-    fn execute(self, member: Member, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, member: Member, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        if self.disabled && scope.has(Change::Credentials) {
+            devices::save_after_loss(scope, member.clone(), &caller.key);
+        }
         save(scope, member, |state| {
             (state.disabled, state.day_sats_max) = (self.disabled, Some(self.day_sats_max));
         })

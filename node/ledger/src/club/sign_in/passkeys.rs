@@ -5,9 +5,12 @@
 //! attestation, because the member signs for it.
 
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
+use dctrl_proto::credential::DEVICE;
 use dctrl_proto::member_key::{fingerprint, passkey_challenge};
 use dctrl_proto::passkey;
-use dctrl_proto::v1::{KeyKind, KeyOrigin, Member, MemberKey, PasskeyAdd, PasskeySignIn, Refusal};
+use dctrl_proto::v1::{
+    CredentialOrigin, KeyKind, KeyOrigin, Member, MemberKey, PasskeyAdd, PasskeySignIn, Refusal,
+};
 use ring::digest::{SHA256, digest};
 use ring::signature::{ECDSA_P256_SHA256_ASN1, RSA_PKCS1_2048_8192_SHA256, UnparsedPublicKey};
 
@@ -17,6 +20,7 @@ use crate::core::refuse::{ensure, invalid, precond, unauth};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key, tables};
+use crate::identity::credentials::{self, Maker};
 use crate::identity::persons::custodians;
 use crate::identity::{members, nodes};
 
@@ -92,6 +96,19 @@ fn frozen_owner(view: &View<'_>, it: &PasskeySignIn) -> Option<Member> {
         .filter(|member| members::all_keys(member).any(|key| *key == it.key))
 }
 
+/// Lets the device rest on the passkey that admits it.
+fn record_device(scope: &mut Scope<'_>, member: &Member, it: &PasskeySignIn) {
+    let mut all = member.keys.iter();
+    let used =
+        all.find(|one| one.kind() == KeyKind::Passkey && one.credential_id == it.credential_id);
+    let maker = Maker {
+        id: member.id.clone(),
+        key: used.expect("the guard has found it").key.clone(),
+        origin: CredentialOrigin::Own,
+    };
+    credentials::derive(scope, &maker, DEVICE, &hex::encode(&it.key));
+}
+
 impl Action for PasskeyAdd {
     /// The member with the passkey.
     type Plan = Member;
@@ -129,7 +146,9 @@ impl Action for PasskeyAdd {
         Ok(member)
     }
 
-    fn execute(self, member: Member, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, member: Member, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        let added = member.keys.last().expect("the guard has added it");
+        credentials::derive(scope, &Maker::of(caller), DEVICE, &hex::encode(&added.key));
         save(scope, member, |_| {})
     }
 }
@@ -195,6 +214,7 @@ impl Action for PasskeySignIn {
     }
 
     fn execute(self, member: Member, scope: &mut Scope<'_>, _: &Caller) -> String {
+        record_device(scope, &member, &self);
         save(scope, member, |state| {
             state.passkey_ms = self.requested_ms;
             if let Some(freeze) = &mut state.freeze {

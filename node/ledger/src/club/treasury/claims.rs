@@ -2,6 +2,7 @@
 
 use dctrl_proto::account::{books, named};
 use dctrl_proto::action::Payload;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     Club, EntryKind, ExpenseClaim, ExpenseDecide, ExpenseState, ExpenseSubmit, ExpenseWithdraw,
     Refusal, SiteEntry, SiteId,
@@ -12,12 +13,14 @@ use crate::StateRead;
 use crate::club::bank::{bookings, for_treasurer};
 use crate::core::caller::{Caller, Principal};
 use crate::core::index::Index;
+use crate::core::migration::Migration;
 use crate::core::personal::ActionTexts;
 use crate::core::refuse::{denied, ensure, exhausted, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
 use crate::identity::club_records;
+use crate::identity::persons::earlier;
 use crate::identity::sites::rights;
 use crate::money::accounts::{check_amount, journal};
 
@@ -53,8 +56,29 @@ pub(super) fn find(
 }
 
 pub(super) fn save(scope: &mut Scope<'_>, site_id: &SiteId, it: &ExpenseClaim) {
+    if it.details_version.is_some() && it.state() == ExpenseState::Paid {
+        earlier::release(scope, &it.member_id, &it.id);
+    }
     scope.put(key(CLAIMS, site_id, &it.id), it);
 }
+
+/// Ties a claim to the IBAN that its member has now, so that no later change redirects it.
+fn keep_iban(scope: &mut Scope<'_>, it: &mut ExpenseClaim) {
+    it.details_version = Some(earlier::keep(scope, &it.member_id, &it.id).unwrap_or(0));
+}
+
+pub(in crate::club) static OPEN_CLAIMS: Migration = Migration {
+    name: "claim-ibans",
+    table: CLAIMS,
+    visit: |scope, key, value| {
+        let mut it: ExpenseClaim = tables::decode(key, value);
+        let is_open = matches!(it.state(), ExpenseState::Submitted | ExpenseState::Approved);
+        if is_open && it.details_version.is_none() {
+            keep_iban(scope, &mut it);
+            save(scope, &site_in(key), &it);
+        }
+    },
+};
 
 /// Books a claim if it is approved, or takes that back if `sign` is -1.
 fn post(scope: &mut Scope<'_>, club: &Club, it: &ExpenseClaim, sign: i64) {
@@ -108,7 +132,7 @@ impl Action for ExpenseSubmit {
 
     fn execute(self, id: String, scope: &mut Scope<'_>, caller: &Caller) -> String {
         attachments::keep(scope, &self.site_id, &id, self.attachment.as_ref());
-        let it = ExpenseClaim {
+        let mut it = ExpenseClaim {
             id,
             member_id: caller.signing_member().id.clone(),
             text: self.text,
@@ -118,6 +142,9 @@ impl Action for ExpenseSubmit {
             state: ExpenseState::Submitted.into(),
             ..ExpenseClaim::default()
         };
+        if scope.has(Change::Credentials) {
+            keep_iban(scope, &mut it);
+        }
         save(scope, &self.site_id, &it);
         it.id
     }
@@ -148,7 +175,10 @@ impl Action for ExpenseWithdraw {
         })
     }
 
-    fn execute(self, (): (), scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, (): (), scope: &mut Scope<'_>, caller: &Caller) -> String {
+        if scope.has(Change::Credentials) {
+            earlier::release(scope, &caller.signing_member().id, &self.claim_id);
+        }
         attachments::keep(scope, &self.site_id, &self.claim_id, None);
         scope.delete(key(CLAIMS, &self.site_id, &self.claim_id));
         self.claim_id

@@ -20,6 +20,9 @@ const VERSIONS: [(u32, &str); 2] = [
     (4, include_str!("version-4.txt")),
 ];
 
+/// Fields that programs always fill in, and that an older version can do without.
+const OPTIONAL: [(&str, u32); 2] = [("KeyIssue", 4), ("SealedDetails", 5)];
+
 pub(super) static SCHEMA: LazyLock<Schema> = LazyLock::new(Schema::parse);
 
 /// All messages that the ledger decodes from outside.
@@ -37,6 +40,7 @@ pub(super) struct Field {
     number: u32,
     /// The protocol version that added it.
     since: u32,
+    pub(super) is_optional: bool,
     pub(super) kind: Kind,
 }
 
@@ -103,6 +107,7 @@ impl Schema {
             schema.layouts[position].fields.push(Field {
                 number,
                 since,
+                is_optional: OPTIONAL.contains(&(message, number)),
                 kind,
             });
         }

@@ -1,23 +1,28 @@
 //! Ends approvals and requests for recovery together with the right to make them.
 
+use dctrl_proto::credential::RECOVERY;
 use dctrl_proto::v1::{OpenDecision, ProposalState};
 
 use super::open;
 use super::operators::Operators;
+use crate::core::credential::Kind;
 use crate::core::feature::Feature;
 use crate::core::scope::Scope;
-use crate::identity::grants::{self, RECOVERY};
+use crate::identity::credentials;
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "decision_authority",
-    grant_ended: |scope, kind, id| {
-        if kind == RECOVERY
-            && let Ok(open) = open::find(scope, id)
-            && !is_due(scope, &open)
-        {
-            close_request(scope, open);
-        }
-    },
+    credentials: &[&Kind {
+        name: RECOVERY,
+        end: |scope, it| {
+            if let Ok(open) = open::find(scope, &it.id)
+                && !is_due(scope, &open)
+            {
+                close_request(scope, open);
+            }
+        },
+        ..Kind::DEFAULT
+    }],
     ..Feature::NONE
 };
 
@@ -38,7 +43,7 @@ pub(super) fn review(
     mut open: OpenDecision,
     operators: &Operators,
 ) -> Option<OpenDecision> {
-    if !is_due(scope, &open) && grants::has_ended(scope, RECOVERY, &open.id) {
+    if !is_due(scope, &open) && !credentials::counts(scope, RECOVERY, &open.id) {
         close_request(scope, open);
         return None;
     }

@@ -1,5 +1,6 @@
 //! Whether a decision can be carried out, and what it does.
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::refusal::Reason;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::decision::Kind;
@@ -19,6 +20,7 @@ use crate::core::scope::{Scope, View};
 use crate::core::{address, decided, former_keys, ids, public_key};
 use crate::federation::decisions::{handover, keys, release, wallet};
 use crate::federation::partners;
+use crate::identity::credentials::devices;
 use crate::identity::invitations::issue;
 use crate::identity::members::suspension::{self, Origin};
 use crate::identity::members::{self, check_member, is_operator};
@@ -125,8 +127,11 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by:
                 crate::core::recovery::note_revocation(scope);
             }
             match change.status() {
-                MemberStatus::Unspecified => members::save(scope, member),
-                _ => suspension::save(scope, member, Origin::Decision),
+                MemberStatus::Unspecified => devices::save_after_loss(scope, member, &[]),
+                _ => {
+                    lose_keys_first(scope, &member);
+                    suspension::save(scope, member, Origin::Decision);
+                }
             }
             handover::to_last_operator(scope, &row.id);
         }
@@ -134,7 +139,7 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by:
             let member = recovered(scope, recovery).expect("it was checked");
             freeze::keys_replaced(scope, &member.id);
             crate::core::recovery::note_revocation(scope);
-            members::save(scope, member);
+            devices::save_after_loss(scope, member, &[]);
         }
         Some(Kind::Resume(resume)) => {
             let mut rules = decided::present(scope);
@@ -161,6 +166,17 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by:
             catalogue::save_product(scope, product);
         }
         None => {}
+    }
+}
+
+/// Replaces the keys of a member whose status the same decision changes.
+fn lose_keys_first(scope: &mut Scope<'_>, member: &Member) {
+    if scope.has(Change::Credentials)
+        && let Some(mut before) = members::find(scope, &member.id)
+        && (&before.key, &before.keys) != (&member.key, &member.keys)
+    {
+        (before.key, before.keys) = (member.key.clone(), member.keys.clone());
+        devices::save_after_loss(scope, before, &[]);
     }
 }
 

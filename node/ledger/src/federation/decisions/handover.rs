@@ -2,10 +2,12 @@
 
 mod quotas;
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::is_admin_role;
 use dctrl_proto::v1::{Machine, MemberId, Refusal, Site, SiteId, SiteOwner};
 
 use crate::club::contracts::{decided, reach};
+use crate::club::custody;
 use crate::core::refuse::{ensure, invalid, precond};
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
@@ -56,6 +58,8 @@ fn require_contracts_kept(view: &View<'_>, owner: &SiteOwner) -> Result<(), Refu
 
 /// Executes a handover that has passed [`check`].
 pub(super) fn carry_out(scope: &mut Scope<'_>, owner: &SiteOwner) {
+    let former_id =
+        (scope.has(Change::AgreedCustody)).then(|| responsibility::for_site(scope, &owner.site_id));
     // Anyone who ran the site before, or created it in the meantime, loses access.
     let site = sites::find(scope, &owner.site_id).unwrap_or_else(|| sites::fresh(owner));
     let private = rights::is_private(scope, &site.id);
@@ -92,6 +96,9 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, owner: &SiteOwner) {
         machines::save(scope, Machine { site, ..machine });
     }
     quotas::pass_on(scope, owner);
+    if let Some(former_id) = former_id {
+        custody::hand_over(scope, &owner.site_id, &former_id, &owner.operator_id);
+    }
 }
 
 /// Makes the only remaining operator responsible for those of a former operator's sites that they

@@ -1,5 +1,6 @@
 //! Decisions that wait: opened, approved, closed.
 
+use dctrl_proto::credential::RECOVERY;
 use dctrl_proto::member_key::invitation_id;
 use dctrl_proto::proposal::decision_id;
 use dctrl_proto::v1::decision::Kind;
@@ -14,7 +15,7 @@ use crate::core::refuse::{ensure, invalid, not_found};
 use crate::core::scope::Scope;
 use crate::core::{former_keys, tables};
 use crate::federation::decisions::{keys, records};
-use crate::identity::{club_records, grants, members::limits};
+use crate::identity::{club_records, credentials, members::limits};
 use crate::jobs::email;
 
 /// Decisions that one operator may have open: a liar's are bounded.
@@ -133,7 +134,7 @@ pub(super) fn approve(scope: &mut Scope<'_>, mut open: OpenDecision, member_id: 
 pub(super) fn close(scope: &mut Scope<'_>, open: OpenDecision, state: ProposalState, detail: &str) {
     scope.delete(keys::decision(&open.id));
     keys::DUE.set(scope, &open.id, None);
-    grants::forget(scope, grants::RECOVERY, &open.id);
+    credentials::forget(scope, RECOVERY, &open.id);
     if let Some(member_id) = recovers(&open).filter(|_| open.effective_at_ms > 0) {
         limits::recover(scope, member_id, false);
     }

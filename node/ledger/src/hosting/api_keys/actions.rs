@@ -2,13 +2,16 @@
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::api_key::{self, PERSONAL_FIELDS};
+use dctrl_proto::credential::API_KEY;
 use dctrl_proto::site::Permission;
 use dctrl_proto::topic::{check_patterns, fits_any};
-use dctrl_proto::v1::{ApiKey, ApiKeyCreate, ApiKeyReport, ApiKeyRevoke, Refusal};
+use dctrl_proto::v1::{
+    ApiKey, ApiKeyCreate, ApiKeyReport, ApiKeyRevoke, Credential, CredentialOrigin, Refusal,
+};
 
 use super::{
-    BY_CREDENTIAL, EXPIRY, KEYS, QUOTA, REPORT_EVERY_MS, USED, find, grant_id, note_change, remove,
-    reported_ms, row,
+    BY_CREDENTIAL, EXPIRY, KEYS, QUOTA, REPORT_EVERY_MS, USED, credential_id, find, note_change,
+    remove, reported_ms, row,
 };
 use crate::core::caller::Caller;
 use crate::core::ids;
@@ -16,7 +19,7 @@ use crate::core::keys::text;
 use crate::core::refuse::{ensure, exists, invalid, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::identity::grants::{self, API_KEY, Grant};
+use crate::identity::credentials::{self, Maker};
 use crate::identity::members::limits;
 use crate::identity::sites::rights;
 use crate::identity::{nodes, responsibility};
@@ -114,11 +117,16 @@ impl Action for ApiKeyCreate {
             node_key,
             by_id: caller.signing_member().id.clone(),
             created_at_ms: scope.time_ms(),
-            used_at_ms: 0,
+            ..ApiKey::default()
         };
         for site_id in key.site_ids() {
-            let grant = Grant::by_member(site_id, &key.by_id, Permission::Manage);
-            grants::save(scope, API_KEY, &grant_id(&key, site_id), &grant);
+            let it = Credential {
+                origin: CredentialOrigin::Program.into(),
+                label: key.id.clone(),
+                ..credentials::by_role(site_id, &key.by_id, Permission::Manage)
+            };
+            let id = credential_id(&key, site_id);
+            credentials::record(scope, API_KEY, &id, &Maker::of(caller), it);
         }
         let row = row(&key.site_id, &key.id);
         let operator_id = responsibility::for_site(scope, &key.site_id);

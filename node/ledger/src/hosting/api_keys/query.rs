@@ -6,12 +6,11 @@ use dctrl_proto::api_key::MACHINE_TOPICS;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{ApiKey, ApiKeyReport, Refusal, SiteId};
 
-use super::{BY_CREDENTIAL, BY_SITE, CHANGED, KEYS, REPORT_EVERY_MS, grant_id, reported_ms};
+use super::{BY_CREDENTIAL, BY_SITE, CHANGED, KEYS, REPORT_EVERY_MS, reported_ms};
 use crate::StateRead;
 use crate::core::audience::{self, Reader};
 use crate::core::refuse::{denied, ensure, unauth};
 use crate::core::tables;
-use crate::identity::grants::{self, API_KEY};
 use crate::identity::sites::{self, rights};
 use crate::identity::{machine_records, visibility};
 
@@ -42,8 +41,7 @@ fn revoked() -> Refusal {
 }
 
 fn require_valid(state: &dyn StateRead, key: &ApiKey, now_ms: u64) -> Result<(), Refusal> {
-    let has_ended = |site_id: &SiteId| grants::has_ended(state, API_KEY, &grant_id(key, site_id));
-    ensure(!key.site_ids().any(has_ended), revoked)?;
+    ensure(super::counts(state, key), revoked)?;
     ensure(
         !key.has_expired(now_ms.max(tables::meta(state).time_ms)),
         || unauth(reason!("api_key.expired")),

@@ -1,8 +1,10 @@
 //! Decides who may use an application, and which groups they have there.
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::is_admin_role;
 use dctrl_proto::v1::{
-    KeyOrigin, MemberId, Refusal, SiteId, SsoApp, SsoSession, SsoSettings, Standing, Training,
+    CredentialOrigin, MemberId, Refusal, SiteId, SsoApp, SsoSession, SsoSettings, Standing,
+    Training,
 };
 
 use crate::StateRead;
@@ -57,6 +59,7 @@ pub(super) fn of_member(
     ensure(!app.removed && is_member(state, site_id, id), || {
         denied(reason!("sso.member"))
     })?;
+    ensure(!app.is_stopped, || denied(reason!("sso.stopped")))?;
     let is_locked =
         || club_records::membership(state, id).is_ok_and(|it| it.standing() == Standing::Locked);
     ensure(!(settings.excludes_arrears && is_locked()), || {
@@ -98,11 +101,13 @@ pub(super) fn of_session(
         && !limits::freeze(view, id).is_some_and(|it| it.stops(key));
     ensure(is_signed_in, || unauth(reason!("sso.device")))?;
     // Any of the staff could otherwise read a member's files at the application.
-    let mut keys = member.keys.iter();
-    ensure(
-        !keys.any(|it| it.key == *key && it.origin() == KeyOrigin::Staff),
-        || denied(reason!("sso.staff_device")),
-    )?;
+    match member.origin_of(key) {
+        CredentialOrigin::Staff => return Err(denied(reason!("sso.staff_device"))),
+        CredentialOrigin::Program if view.has(Change::Credentials) => {
+            return Err(denied(reason!("key.limited/program")));
+        }
+        _ => {}
+    }
     if !reader::holds_office(state, &member, key) {
         (access.groups).retain(|it| !(groups::is_role(it) && is_admin_role(it)));
     }

@@ -1,17 +1,22 @@
 //! `sso.app`: adds, changes or removes an application.
 
 use dctrl_proto::action::Payload;
+use dctrl_proto::credential::APPLICATION;
+use dctrl_proto::site::Permission;
 use dctrl_proto::sso::is_safe_redirect;
-use dctrl_proto::v1::{Refusal, SsoApp, SsoAppSet, SsoSettings};
+use dctrl_proto::v1::{Credential, CredentialOrigin, Refusal, SsoApp, SsoAppSet, SsoSettings};
 use dctrl_proto::webhook::check_url;
 
-use super::{app_key, app_record, require_app, store_app};
+use super::{APPS, app_key, app_record, require_app, store_app};
 use crate::core::caller::Caller;
+use crate::core::credential::{Fate, Kind};
+use crate::core::keys::text;
 use crate::core::refuse::{ensure, exhausted, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::core::{ids, recovery};
+use crate::core::{ids, recovery, tables};
 use crate::identity::club_records;
+use crate::identity::credentials::{self, Maker};
 use crate::identity::sites::rights;
 
 const APPS_MAX: usize = 20;
@@ -81,17 +86,52 @@ impl Action for SsoAppSet {
         })
     }
 
-    fn execute(self, mut app: SsoApp, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, mut app: SsoApp, scope: &mut Scope<'_>, caller: &Caller) -> String {
         if self.remove || !(self.secret_digest.is_empty() || self.app_id.is_empty()) {
             recovery::note_revocation(scope);
         }
-        if !self.secret_digest.is_empty() {
+        let urls = |it: &Option<SsoSettings>| it.as_ref().map(|it| it.redirect_urls.clone());
+        let has_moved = self.settings.is_some() && urls(&self.settings) != urls(&app.settings);
+        let has_secret = !self.secret_digest.is_empty();
+        if has_secret {
             app.secret_digest = self.secret_digest;
         }
         (app.settings, app.removed) = (self.settings.or(app.settings), self.remove);
-        store_app(scope, &app);
-        let id = app.id.clone();
-        scope.emit_record(app_record(app));
-        id
+        let id = format!("{}/{}", app.site_id, app.id);
+        if app.removed {
+            credentials::forget(scope, APPLICATION, &id);
+        } else if has_secret || has_moved {
+            let maker = Maker::of(caller);
+            let it = Credential {
+                origin: CredentialOrigin::Program.into(),
+                label: app.name().to_owned(),
+                ..credentials::by_role(&app.site_id, &maker.id, Permission::Manage)
+            };
+            credentials::record(scope, APPLICATION, &id, &maker, it);
+            app.is_stopped = false;
+        }
+        save(scope, app)
     }
 }
+
+fn save(scope: &mut Scope<'_>, app: SsoApp) -> String {
+    store_app(scope, &app);
+    let id = app.id.clone();
+    scope.emit_record(app_record(app));
+    id
+}
+
+fn change(scope: &mut Scope<'_>, it: &Credential, change: impl FnOnce(&mut SsoApp)) {
+    if let Some(mut app) = tables::read(scope, &text(APPS, &it.id)) {
+        change(&mut app);
+        save(scope, app);
+    }
+}
+
+/// Whoever has its secret and its address learns about each member who signs in.
+pub(super) static KIND: Kind = Kind {
+    name: APPLICATION,
+    fate: Fate::Lingers(|scope, it, is_on| change(scope, it, |app| app.is_stopped = !is_on)),
+    end: |scope, it| change(scope, it, |app| app.removed = true),
+    ..Kind::DEFAULT
+};

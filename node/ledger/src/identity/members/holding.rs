@@ -1,5 +1,7 @@
 //! Key ownership: a member's record lists their keys, and each key maps back to the member.
 
+use dctrl_proto::credential::{DEVICE, EVERYDAY_KEY};
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{Member, Refusal};
 
 use crate::StateRead;
@@ -8,7 +10,7 @@ use crate::core::caller::{Principal, drop_key, hold_key};
 use crate::core::refuse::{ensure, exhausted, exists};
 use crate::core::scope::Scope;
 use crate::core::{former_keys, tables};
-use crate::identity::grants;
+use crate::identity::credentials;
 use crate::identity::members::{find, keys, records};
 
 /// Most keys of one member, besides their everyday keys.
@@ -45,14 +47,19 @@ pub(crate) fn save(scope: &mut Scope<'_>, member: Member) {
         if !all_keys(&member).any(|key| key == gone) {
             drop_key(scope, gone);
             scope.delete(keys::spent(gone));
-            grants::forget(scope, grants::KEY, &hex::encode(gone));
+            credentials::forget(scope, EVERYDAY_KEY, &hex::encode(gone));
         }
+    }
+    for gone in all_keys(&before).filter(|gone| !all_keys(&member).any(|key| key == *gone)) {
+        credentials::forget(scope, DEVICE, &hex::encode(gone));
     }
     note_main_key(scope, &before, &member.key);
     let stays = member.keys.iter().any(|one| one.key == before.key);
     let replaced: &[u8] = if stays { &[] } else { &before.key };
     if !member.key.is_empty() {
         hold_key(scope, &who, replaced, &member.key);
+    } else if !replaced.is_empty() && scope.has(Change::Credentials) {
+        drop_key(scope, replaced);
     }
     for further in &member.keys {
         hold_key(scope, &who, &[], &further.key);

@@ -66,7 +66,7 @@ pub(crate) fn require_unfrozen(view: &View<'_>, caller: &Caller) -> Result<(), R
 
 /// Everyday keys share one sum, because a node can make as many as it likes.
 fn spent(caller: &Caller) -> Vec<u8> {
-    match caller.is_everyday {
+    match caller.is_everyday() {
         true => keys::counted(&caller.signing_member().id, "tab"),
         false => keys::spent(&caller.key),
     }
@@ -79,7 +79,7 @@ pub(crate) fn require(view: &View<'_>, caller: &Caller, sats: Sats) -> Result<()
     let Some(limits) = &caller.limits else {
         return Ok(());
     };
-    if caller.is_everyday {
+    if caller.is_everyday() {
         let most = members::sign_in_state(view.state, caller.member_id()?).day_limit();
         return ensure(
             cap(most).allows(view.state, &spent(caller), view.time_ms, sats),

@@ -1,26 +1,31 @@
-//! An email address signs its member in only while somebody vouches for it.
+//! An email address signs its member in, and gets their email, only while somebody stands behind it.
 //!
 //! The ledger cannot see an address, but its digest shows when it changes. One that a club has saved
-//! counts only at that club. One that staff have changed also rests on their role, because the
-//! mailbox may be theirs.
+//! counts only at that club. One that staff have changed may be their own, so its links give staff keys.
 
+use dctrl_proto::credential::{ADDRESS, EVERYDAY_KEY};
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{MemberId, Membership, Refusal, SealedDetails, SiteId};
+use dctrl_proto::v1::{
+    Credential, CredentialOrigin, Doubt, MemberId, Membership, Person, Refusal, SealedDetails,
+    SiteId,
+};
 
 use crate::StateRead;
 use crate::core::caller::Caller;
+use crate::core::credential::{Fate, Kind};
 use crate::core::keys::text;
 use crate::core::migration::Migration;
 use crate::core::refuse::{ensure, precond};
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
-use crate::identity::grants::{self, ADDRESS, Grant};
-use crate::identity::{club_records, persons, sites::rights};
+use crate::identity::credentials::{self, Maker, devices};
+use crate::identity::{club_records, members, persons, sites::rights};
 
 /// By member: the club that vouches for their address. There is no row if they do so themselves.
 pub(crate) const CLUBS: &[u8] = b"address-club/";
 /// Stands there in place of a club once the staff who entered the address have lost their role.
-const NOBODY: &str = "-";
+pub(crate) const NOBODY: &str = "-";
 
 /// Older versions did not record who had saved the details, so they count as the last club's.
 pub(crate) static EXISTING: Migration = Migration {
@@ -42,11 +47,136 @@ pub(crate) fn record(scope: &mut Scope<'_>, member_id: &MemberId, club: Option<&
     }
 }
 
-/// Notes on whose role the address in a member's next details rests. Call it before storing them.
-pub(crate) fn follow(scope: &mut Scope<'_>, caller: &Caller, id: &MemberId, next: &SealedDetails) {
-    let signer_id = &caller.signing_member().id;
-    if signer_id == id && !caller.is_everyday {
-        return grants::forget(scope, ADDRESS, id);
+pub(crate) static KIND: Kind = Kind {
+    name: ADDRESS,
+    fate: Fate::Lingers(|scope, it, is_on| switch(scope, &it.id.as_str().into(), is_on)),
+    end: |scope, it| {
+        switch(scope, &it.member_id, false);
+        distrust(scope, &it.member_id);
+    },
+    is_gone: |state, it| {
+        let site_id = club_records::site_of(state, &it.member_id);
+        site_id != it.site_id || persons::person(state, &it.member_id).details.is_none()
+    },
+    ..Kind::DEFAULT
+};
+
+fn switch(scope: &mut Scope<'_>, id: &MemberId, is_on: bool) {
+    if !scope.has(Change::Credentials) {
+        return distrust(scope, id);
+    }
+    let mut person = persons::person(scope, id);
+    person.is_mail_stopped = !is_on;
+    persons::save(scope, &person);
+    if is_on {
+        record(scope, id, Some(&club_records::site_of(scope, id)));
+    } else {
+        sign_out(scope, id, &[]);
+    }
+}
+
+/// Keeps an address from signing its member in, until their details are saved again.
+fn distrust(scope: &mut Scope<'_>, member_id: &MemberId) {
+    if persons::person(scope, member_id).details.is_some() {
+        record(scope, member_id, Some(&NOBODY.into()));
+    }
+}
+
+/// Ends the keys that links to a member's address have given, except the one that is `kept`.
+fn sign_out(scope: &mut Scope<'_>, id: &MemberId, kept: &[u8]) {
+    let mut member = members::find(scope, id).unwrap_or_default();
+    let is_from_link = |key: &[u8]| {
+        credentials::find(scope, EVERYDAY_KEY, &hex::encode(key))
+            .is_some_and(|it| !it.seats.is_empty())
+    };
+    let count = member.keys.len();
+    (member.keys).retain(|it| it.key == kept || !it.is_everyday() || !is_from_link(&it.key));
+    if member.keys.len() < count {
+        devices::save_after_loss(scope, member, &[]);
+    }
+}
+
+/// Records who stands behind the address in the details that replace `before`, and returns whether
+/// its email is stopped.
+pub(super) fn follow(
+    scope: &mut Scope<'_>,
+    maker: &Maker,
+    before: &Person,
+    next: &SealedDetails,
+) -> bool {
+    let (id, old) = (
+        &before.member_id,
+        before.details.clone().unwrap_or_default(),
+    );
+    let present = credentials::find(scope, ADDRESS, id).filter(|it| !(KIND.is_gone)(scope, it));
+    let site_id = club_records::site_of(scope, id);
+    let is_own = maker.id == *id;
+    let is_board = !is_own && rights::has(scope, &maker.id, &site_id, Permission::People);
+    let is_same = match (old.has_mail, next.has_mail) {
+        (false, false) => true,
+        _ => old.has_mail && !next.mail_digest.is_empty() && next.mail_digest == old.mail_digest,
+    };
+    if is_same && is_own && maker.origin == CredentialOrigin::Own {
+        // A thief could otherwise confirm their own change by saving it twice.
+        if present.is_none_or(|it| it.by_id != *id || it.doubt() != Doubt::None) {
+            credentials::forget(scope, ADDRESS, id);
+        }
+        return false;
+    }
+    // The board can take up an address that it has ended.
+    if is_same && !(before.is_mail_stopped && present.is_none() && is_board) {
+        return before.is_mail_stopped;
+    }
+    if !is_own || !maker.origin.is_everyday() {
+        sign_out(scope, id, &maker.key);
+    }
+    let mut it = match is_own || maker.id.is_empty() {
+        true => maker.conditions(scope).unwrap_or_default(),
+        false if is_board => credentials::by_role(&site_id, &maker.id, Permission::People),
+        false => credentials::by_role(&site_id, &maker.id, Permission::Resolve),
+    };
+    // Whoever enrols somebody has nobody to impersonate yet.
+    let is_first = !old.has_mail && present.is_none() && {
+        let member = members::find(scope, id).unwrap_or_default();
+        before.version == 0 || !members::has_signed_in(scope, &member)
+    };
+    let origin = match maker.origin {
+        origin if is_own => origin,
+        _ if is_first && (is_board || maker.id.is_empty()) => CredentialOrigin::Email,
+        _ => CredentialOrigin::Staff,
+    };
+    it.set_origin(origin);
+    if next.has_mail && is_from_staff(&it) {
+        it.set_doubt(Doubt::Changed);
+    }
+    it.is_sensitive = old.has_mail || is_from_staff(&it);
+    (it.site_id, it.member_id) = (site_id, id.clone());
+    (it.was_in_club, it.had_role, it.until_ms) = Default::default();
+    credentials::record(scope, ADDRESS, id, maker, it);
+    false
+}
+
+/// Whether somebody other than its member may have put their own address in this one's place.
+pub(crate) fn is_from_staff(address: &Credential) -> bool {
+    !matches!(
+        address.origin(),
+        CredentialOrigin::Own | CredentialOrigin::Email
+    )
+}
+
+/// What protocol version 3 does in the place of [`follow`]. Call it before storing the details.
+pub(crate) fn follow_in_version_3(
+    scope: &mut Scope<'_>,
+    caller: &Caller,
+    id: &MemberId,
+    next: &SealedDetails,
+) {
+    if scope.has(Change::Credentials) {
+        return;
+    }
+    let maker = Maker::of(caller);
+    if maker.id == *id && !caller.is_everyday() {
+        return credentials::forget(scope, ADDRESS, id);
     }
     let before = persons::person(scope, id).details.unwrap_or_default();
     if !next.mail_digest.is_empty()
@@ -55,24 +185,15 @@ pub(crate) fn follow(scope: &mut Scope<'_>, caller: &Caller, id: &MemberId, next
     {
         return;
     }
-    // A key from an email link confirms nothing, because staff may have received that link.
     if caller.is_from_staff() {
-        grants::derive(scope, caller, ADDRESS, id);
-    } else if signer_id != id {
+        credentials::derive(scope, &maker, ADDRESS, id);
+    } else if maker.id != *id {
         let site_id = club_records::site_of(scope, id);
         let mut permissions = [Permission::People, Permission::Resolve].into_iter();
-        if let Some(held) = permissions.find(|it| rights::has(scope, signer_id, &site_id, *it)) {
-            let grant = Grant::by_member(&site_id, signer_id, held).about(scope, id);
-            grants::save(scope, ADDRESS, id, &grant);
+        if let Some(held) = permissions.find(|it| rights::has(scope, &maker.id, &site_id, *it)) {
+            let it = credentials::about(scope, credentials::by_role(&site_id, &maker.id, held), id);
+            credentials::record(scope, ADDRESS, id, &maker, it);
         }
-    }
-}
-
-/// Keeps an address from signing its member in, until their details are saved again. It still gets
-/// their invoices, because most staff who step down were honest.
-pub(crate) fn distrust(scope: &mut Scope<'_>, member_id: &MemberId) {
-    if persons::person(scope, member_id).details.is_some() {
-        record(scope, member_id, Some(&NOBODY.into()));
     }
 }
 

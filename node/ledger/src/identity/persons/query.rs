@@ -11,7 +11,7 @@ use crate::core::tables;
 use crate::identity::texts::{self, query::KeyCustody};
 use crate::identity::{club_records, sites};
 
-pub use super::{custodians::custodian, person};
+pub use super::{consent::sends_email_to, custodians::custodian, person};
 
 /// The height of the last block that gave data custodians something to do.
 #[must_use]

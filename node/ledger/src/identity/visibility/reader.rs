@@ -9,7 +9,7 @@ use crate::core::caller::{Principal, is_over, limits};
 use crate::core::tables;
 use crate::identity::members::suspension;
 use crate::identity::sites::{self, rights};
-use crate::identity::{grants, machine_records, members};
+use crate::identity::{credentials, machine_records, members};
 
 /// Whether the member can use their offices with this key.
 pub(crate) fn holds_office(state: &dyn StateRead, member: &Member, key: &[u8]) -> bool {
@@ -35,7 +35,7 @@ pub fn reader_at(state: &dyn StateRead, key: &[u8], now_ms: u64) -> Reader {
             let member = tables::must(members::require(state, &id));
             if limits(&member, key)
                 .is_some_and(|limits| is_over(&limits, tables::meta(state).time_ms.max(now_ms)))
-                || grants::has_key_ended(state, &member, key)
+                || credentials::has_key_ended(state, &member, key)
             {
                 Reader::Anybody
             } else if !holds_office(state, &member, key) {

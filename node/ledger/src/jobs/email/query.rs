@@ -10,8 +10,8 @@ use super::{find, keys, turn};
 use crate::StateRead;
 use crate::core::cache::Cached;
 use crate::core::keys::text;
+use crate::core::scope::Scope;
 use crate::core::{clock, tables};
-use crate::identity::persons;
 
 /// How many emails of one list a club is shown.
 const SHOWN_MAX: usize = 100;
@@ -28,7 +28,7 @@ fn open_lanes(state: &dyn StateRead, now_ms: u64) -> Vec<Vec<u8>> {
 /// The next emails that a node may take, queue by queue.
 #[must_use]
 pub fn emails_due(state: &dyn StateRead, node: &str, now_ms: u64) -> Vec<MemberMail> {
-    let all = persons::custodians::of_club(state, None);
+    let all = turn::Senders::of(&Scope::present(state).view());
     let lanes = open_lanes(state, now_ms);
     let due = lanes.iter().flat_map(|lane| {
         tables::rows(state, lane)
@@ -44,7 +44,7 @@ pub fn emails_due(state: &dyn StateRead, node: &str, now_ms: u64) -> Vec<MemberM
 /// If [`emails_due`] is empty at `now_ms`, the earliest time that can change without a new block.
 #[must_use]
 pub fn next_email_ms(state: &dyn StateRead, node: &str, now_ms: u64) -> Option<u64> {
-    let all = persons::custodians::of_club(state, None);
+    let all = turn::Senders::of(&Scope::present(state).view());
     let mut times_ms = Vec::new();
     for lane in open_lanes(state, now_ms) {
         for email in tables::rows(state, &lane).map(|id| tables::must(find(state, id))) {

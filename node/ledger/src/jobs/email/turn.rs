@@ -5,21 +5,39 @@
 //! little later, and the order of the blocks lets only one have it.
 
 use dctrl_proto::email_template::Lane;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{DataKeeper, MemberMail};
 
 use crate::StateRead;
+use crate::core::scope::View;
 use crate::identity::club_records;
+use crate::identity::persons::consent::Consent;
 use crate::identity::persons::{self, custodians};
 use crate::jobs::executors::{self, First};
 
 /// How much later than the one before it a successor may take an email.
 const TURN_MS: u64 = 15_000;
 
-/// From when on a node may take an email; never, if it is not in the ring. `all` are the
-/// federation's data custodians.
+/// The nodes that have a vault, and whom they work for.
+pub(super) struct Senders {
+    all: Vec<DataKeeper>,
+    /// `None` if the protocol version asks for nobody's consent.
+    consent: Option<Consent>,
+}
+
+impl Senders {
+    pub(super) fn of(view: &View<'_>) -> Self {
+        Self {
+            all: custodians::of_club(view.state, None),
+            consent: view.has(Change::AgreedCustody).then(|| Consent::of(view)),
+        }
+    }
+}
+
+/// From when on a node may take an email; never, if it is not in the ring.
 pub(super) fn from_ms(
     state: &dyn StateRead,
-    all: &[DataKeeper],
+    senders: &Senders,
     email: &MemberMail,
     node: &str,
 ) -> Option<u64> {
@@ -29,8 +47,12 @@ pub(super) fn from_ms(
             || email.site_id.is_empty()
             || one.mail_sites.contains(&email.site_id)
     };
-    let able = all.iter().filter(|one| {
-        one.sends_mail && serves(one) && custodians::holds(one, custodians::wraps(&person))
+    let willing = (senders.consent.as_ref()).and_then(|it| it.nodes_for(state, &person));
+    let able = senders.all.iter().filter(|one| {
+        one.sends_mail
+            && serves(one)
+            && custodians::holds(one, custodians::wraps(&person))
+            && willing.as_ref().is_none_or(|all| all.contains(&one.node))
     });
     let ring: Vec<&str> = able.map(|one| one.node.as_str()).collect();
     let first = First::Last {

@@ -92,7 +92,7 @@ pub(crate) fn require_key(
     amount: u64,
 ) -> Result<(), Refusal> {
     members::limits::require_unfrozen(view, caller)?;
-    let may_spend = |it: &KeyLimits| caller.is_everyday || it.day_sats_max > Sats::ZERO;
+    let may_spend = |it: &KeyLimits| caller.is_everyday() || it.day_sats_max > Sats::ZERO;
     ensure(caller.limits.as_ref().is_none_or(may_spend), || {
         exhausted(reason!("key.day/no_spending"))
     })?;

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use dctrl_proto::action::{ACTIONS, Restricted, Tag};
 
 use dctrl_proto::protocol_version::{NEWEST, OLDEST};
+use dctrl_proto::v1::CredentialOrigin;
 
 use super::assert_released;
 
@@ -62,11 +63,19 @@ fn a_released_action_keeps_the_options_that_the_ledger_obeys() {
         .iter()
         .filter(|one| (one.since_rules.saturating_sub(OLDEST) as usize) < RELEASED.len());
     let options = released.map(|one| {
-        let mut open_to = one.open_to.to_vec();
-        open_to.retain(|it| *it != Restricted::PasswordSession);
+        let open_to = one
+            .open_to
+            .iter()
+            .filter(|it| **it != Restricted::PasswordSession);
+        let mut open_to = Vec::from_iter(open_to.map(|it| format!("{it:?}")));
+        if one.accepts(CredentialOrigin::Email) {
+            let at = usize::from(one.is_open_to(Restricted::Standby));
+            open_to.insert(at, "EverydayKey".to_owned());
+        }
+        let open_to = open_to.join(", ");
         let privacy = (one.is_trace, one.has_personal_texts);
         let tags = [Tag::NeedsWallet, Tag::AtMachine].map(|it| one.tags.contains(&it));
-        format!("{} {open_to:?} {tags:?} {privacy:?}", one.name)
+        format!("{} [{open_to}] {tags:?} {privacy:?}", one.name)
     });
     assert_released(&Vec::from_iter(options), "93d177d8e7d1a1b9");
 }

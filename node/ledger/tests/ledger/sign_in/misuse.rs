@@ -66,7 +66,7 @@ fn no_money_goes_to_another_tab_or_back_out_of_the_dues() {
         "key.everyday"
     );
     let redeem = dctrl_proto::action::find("claim.redeem").unwrap();
-    assert!(!redeem.is_open_to(Restricted::EverydayKey));
+    assert!(!redeem.accepts(CredentialOrigin::Email));
 }
 
 #[test]

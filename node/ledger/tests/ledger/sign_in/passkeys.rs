@@ -9,10 +9,10 @@ use ring::signature::{ECDSA_P256_SHA256_ASN1_SIGNING, EcdsaKeyPair, KeyPair};
 use super::*;
 use crate::clubs::merged;
 
-pub(super) struct Passkey(u8, EcdsaKeyPair);
+pub(crate) struct Passkey(u8, EcdsaKeyPair);
 
 impl Passkey {
-    pub(super) fn new(id: u8) -> Self {
+    pub(crate) fn new(id: u8) -> Self {
         let (kind, random) = (&ECDSA_P256_SHA256_ASN1_SIGNING, SystemRandom::new());
         let secret = EcdsaKeyPair::generate_pkcs8(kind, &random).unwrap();
         Self(
@@ -21,7 +21,7 @@ impl Passkey {
         )
     }
 
-    pub(super) fn add(&self) -> Value {
+    pub(crate) fn add(&self) -> Value {
         let public = format!(
             "3059301306072a8648ce3d020106082a8648ce3d030107034200{}",
             hex::encode(self.1.public_key())
@@ -29,7 +29,7 @@ impl Passkey {
         json!({"credential_id": hex::encode([self.0]), "public": public})
     }
 
-    pub(super) fn sign_in(&self, all: &Federation, device: u8) -> Value {
+    pub(crate) fn sign_in(&self, all: &Federation, device: u8) -> Value {
         self.respond(&all.cluster, all.now_ms, device, "webauthn.get", 0b101)
     }
 

@@ -28,9 +28,9 @@ use crate::{
 const OUT: &str = "out";
 
 register! {
-    member("/desk/books/add", get(page));
-    member("/desk/do/add-line", with_file(composed(add_line)));
-    member("/desk/do/balance", composed(add_balance));
+    member("/desk/books/add", ANY, get(page));
+    member("/desk/do/add-line", ANY, with_file(composed(add_line)));
+    member("/desk/do/balance", ANY, composed(add_balance));
 }
 
 pub(super) fn buttons(books: &Books<'_>) -> Markup {

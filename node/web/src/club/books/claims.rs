@@ -5,7 +5,7 @@ use dctrl_proto::{
     site::Permission,
     v1::{
         BooksList, Club, ExpenseClaim, ExpenseDecide, ExpenseState, ExpenseSubmit, ExpenseWithdraw,
-        Refusal, SiteId,
+        PersonalDetails, Refusal, SiteId,
     },
 };
 use dctrl_ui::{
@@ -36,10 +36,10 @@ use crate::{
 const PATH: &str = "/me/expenses";
 
 register! {
-    member(PATH, get(own_page)).help("members/expenses").under("/me/club");
-    member("/me/expenses/{site}/{id}", get(receipt));
-    member("/me/do/expense", with_file(composed(claim)));
-    member("/desk/books/claims", get(page));
+    member(PATH, ANY, get(own_page)).help("members/expenses").under("/me/club");
+    member("/me/expenses/{site}/{id}", ANY, get(receipt));
+    member("/me/do/expense", ANY, with_file(composed(claim)));
+    member("/desk/books/claims", ANY, get(page));
     section(MyPage::Club, 15, |user| Box::pin(summary(user)));
 }
 
@@ -99,6 +99,16 @@ async fn summary(user: &CurrentUser) -> Result<Markup, Refusal> {
     })
 }
 
+/// Says to which account a new claim is paid.
+async fn paid_to(user: &CurrentUser) -> Result<String, Refusal> {
+    let reply = user.membership(&user.member.id, true).await?;
+    let details = reply.view.and_then(|it| it.details).unwrap_or_default();
+    Ok(match details.iban.as_str() {
+        "" => t!("claims-note-without-iban"),
+        iban => t!("claims-note", iban = iban),
+    })
+}
+
 async fn own_page(user: CurrentUser) -> Result<Response, ErrorPage> {
     let club = require_club(&user).await?;
     let choices = Choices {
@@ -109,7 +119,7 @@ async fn own_page(user: CurrentUser) -> Result<Response, ErrorPage> {
     let today = club.clocks().day(dctrl_host::clock::now_ms()).to_string();
     let form = Form::new::<ExpenseSubmit>(PATH, json!({"spent_on": today}))
         .to("/me/do/expense".to_owned())
-        .note(t!("claims-note"))
+        .note(paid_to(&user).await?)
         .fields(&[""], &choices)
         .file(&t!("books-receipt-optional"), RECEIPT_KINDS);
     let (title, all) = (t!("claims-mine"), list(&user, &club.site_id, true).await?);
@@ -179,6 +189,16 @@ fn decision(books: &Books<'_>, it: &ExpenseClaim) -> Markup {
     }
 }
 
+/// The IBAN that a member had when they made a claim, which may not be their present one.
+fn iban_of(details: Option<&PersonalDetails>, version: u64) -> String {
+    let then = details.and_then(|it| it.earlier_at(version));
+    match then.filter(|it| !it.iban.is_empty()) {
+        None => t!("claims-ask-for-iban"),
+        Some(then) if details.is_some_and(|now| now.iban == then.iban) => then.iban.clone(),
+        Some(then) => t!("claims-iban-has-changed", iban = then.iban),
+    }
+}
+
 async fn page(admin: Admin) -> Result<Response, ErrorPage> {
     /// Older claims that are settled are in the books.
     const SHOWN_MAX: usize = 100;
@@ -200,9 +220,11 @@ async fn page(admin: Admin) -> Result<Response, ErrorPage> {
             .people
             .get(&it.member_id)
             .and_then(|one| one.view.details.as_ref());
-        let iban = details
-            .filter(|_| it.state() == ExpenseState::Approved)
-            .map_or("", |it| &it.iban);
+        let iban = match (it.state(), it.details_version, details) {
+            (ExpenseState::Approved, None, Some(now)) => now.iban.clone(),
+            (ExpenseState::Approved, Some(version), _) => iban_of(details, version),
+            _ => String::new(),
+        };
         let name = books.people.names.of(&it.member_id);
         table.row([
             Cell::day(&it.spent_on),

@@ -26,7 +26,7 @@ use crate::{
     forms,
 };
 
-register! { member("/desk/books/donations", get(page).post(receipt)); }
+register! { member("/desk/books/donations", ANY, get(page).post(receipt)); }
 
 /// A member, or else somebody by the name on their transfers.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]

@@ -38,10 +38,10 @@ const WORTH: &str = "worth";
 pub(super) const EMAIL: &str = "email";
 
 register! {
-    member("/desk/books/line/{day}/{id}", get(page));
-    member("/desk/books/receipt/{day}/{id}", get(receipt));
-    member("/desk/do/assign-line", composed(assign));
-    member("/desk/do/attach-receipt", with_file(composed(attach)));
+    member("/desk/books/line/{day}/{id}", ANY, get(page));
+    member("/desk/books/receipt/{day}/{id}", ANY, get(receipt));
+    member("/desk/do/assign-line", ANY, composed(assign));
+    member("/desk/do/attach-receipt", ANY, with_file(composed(attach)));
 }
 
 /// What deciding about lines needs.

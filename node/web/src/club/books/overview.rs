@@ -31,7 +31,7 @@ const QUESTIONS_MAX: usize = 25;
 const DIFFERENCES_MAX: usize = 5;
 
 register! {
-    member("/desk/books", get(page)).help("treasurers/books")
+    member("/desk/books", ANY, get(page)).help("treasurers/books")
         .menu(Group::Money, 25, || t!("menu-books"), |it| {
             it.club().is_some_and(|club| !club.currency.is_empty()) && it.can(Permission::Read)
         });

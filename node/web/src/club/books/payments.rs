@@ -38,7 +38,7 @@ const WITH_BUTTONS_MAX: usize = 12;
 const TO: &str = "to";
 
 register! {
-    member("/desk/do/move-payment", composed(correct));
+    member("/desk/do/move-payment", ANY, composed(correct));
     member_card(5, |admin, person| Box::pin(card(admin, person)));
 }
 

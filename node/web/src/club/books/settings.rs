@@ -24,8 +24,8 @@ use crate::{
 };
 
 register! {
-    member("/desk/books/settings", get(page));
-    member("/desk/do/book-settings", composed(save));
+    member("/desk/books/settings", ANY, get(page));
+    member("/desk/do/book-settings", ANY, composed(save));
 }
 
 /// A form that changes the entry of this kind with this id, or adds one if the id is empty.

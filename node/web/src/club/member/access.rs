@@ -20,7 +20,7 @@ use crate::{
 };
 use dctrl_proto::v1::{Member, MemberStatus, MemberSuspend, Standing};
 
-register! { member("/desk/do/recover", composed(recover)); }
+register! { member("/desk/do/recover", ANY, composed(recover)); }
 
 pub(super) fn fobs(admin: &Admin, Profile { person, fobs, .. }: &Profile) -> Markup {
     let give = html! {

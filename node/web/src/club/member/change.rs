@@ -23,7 +23,7 @@ use crate::{
     forms,
 };
 
-register! { member("/desk/members/{member}/{change}", get(page)); }
+register! { member("/desk/members/{member}/{change}", ANY, get(page)); }
 
 /// One kind of change, with the values that have been typed or else the suggested ones.
 struct Request {

@@ -21,7 +21,7 @@ use crate::{
     signing::Plan,
 };
 
-register! { member("/desk/do/terms", composed(save_terms)); }
+register! { member("/desk/do/terms", ANY, composed(save_terms)); }
 
 pub(super) async fn card(admin: &Admin, profile: &Profile) -> Result<Markup, Refusal> {
     let (names, one) = (

@@ -26,8 +26,8 @@ use crate::{
 const PATH: &str = "/desk/merge";
 
 register! {
-    member(PATH, get(page)).help("club/members").under("/desk/members");
-    member("/desk/do/merge", composed(merge));
+    member(PATH, ANY, get(page)).help("club/members").under("/desk/members");
+    member("/desk/do/merge", ANY, composed(merge));
 }
 
 pub(super) fn link(person: &Person) -> Markup {

@@ -18,7 +18,7 @@ use crate::{
     community::{contracts, navigation},
 };
 
-register! { member("/me/contracts/{id}", get(page).post(submit)); }
+register! { member("/me/contracts/{id}", ANY, get(page).post(submit)); }
 
 /// Lists each term with its name.
 pub(crate) fn terms(all: &[(String, String)]) -> Markup {

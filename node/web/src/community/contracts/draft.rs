@@ -35,7 +35,7 @@ const SHARES_MAX: usize = 20;
 /// How many empty rows the form offers.
 const SHARES_MORE: usize = 2;
 
-register! { member(PATH, get(page).post(submit)); }
+register! { member(PATH, ANY, get(page).post(submit)); }
 
 /// `GET /me/contracts/new`. The query gives the `kind` of a new contract, or the contract that this
 /// is a version `of`.

@@ -17,7 +17,7 @@ use crate::common::{current_user::CurrentUser, error::ErrorPage, query::QueryPar
 pub(crate) const PATH: &str = "/me/contracts";
 
 register! {
-    member(PATH, get(page)).help("club/contracts")
+    member(PATH, ANY, get(page)).help("club/contracts")
         .community(40, "contracts", || t!("contracts-contracts"));
     section(MyPage::Home, 20, |user| Box::pin(to_sign(user)));
     search_link("contract", |_, hit| Some(format!("{PATH}/{}", hit.id)));

@@ -25,7 +25,7 @@ use crate::{
 /// How many tasks of each section fit on one page.
 const SHOWN_MAX: usize = 50;
 
-register! { member("/me/lists/{list}", get(page).post(submit)); }
+register! { member("/me/lists/{list}", ANY, get(page).post(submit)); }
 
 /// The members whom a list and its tasks name.
 fn involved<'l>(list: &'l PromiseList, tasks: &[&'l Promise]) -> Vec<&'l MemberId> {

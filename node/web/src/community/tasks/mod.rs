@@ -20,7 +20,7 @@ use crate::common::{current_user::CurrentUser, error::ErrorPage, records::Record
 pub(crate) const PATH: &str = "/me/lists";
 
 register! {
-    member(PATH, get(page).post(submit)).help("members/tasks")
+    member(PATH, ANY, get(page).post(submit)).help("members/tasks")
         .community(10, "lists", || t!("community-lists"));
     search_link("promise", |_, hit| {
         Some(format!("{PATH}/{}#promise-{}", hit.topic.split_once('.')?.1, hit.id))

@@ -41,7 +41,7 @@ const EVENTS_MAX: u64 = 200;
 const EVENTS_SEARCHED: u32 = 2_000;
 
 register! {
-    member_router(routes());
+    member_router(ANY, routes());
     path("/chain").help("operators/audit").under("/desk/federation");
 }
 

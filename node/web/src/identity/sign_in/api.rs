@@ -16,7 +16,7 @@ use serde::Deserialize;
 
 use crate::{AppState, common::json, identity::session};
 
-register! { public("/auth/{step}", post(step)); }
+register! { public("/auth/{step}", NONE, post(step)); }
 
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]

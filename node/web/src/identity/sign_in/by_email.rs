@@ -39,8 +39,8 @@ pub(super) const PATH: &str = "/sign-in/email";
 const VAULT_WAIT_MAX: Duration = Duration::from_secs(5);
 
 register! {
-    public(PATH, post(request));
-    public("/sign-in/email/{ticket}", get(open).post(accept));
+    public(PATH, NONE, post(request));
+    public("/sign-in/email/{ticket}", ANY, get(open).post(accept));
 }
 
 /// What a link stands for.
@@ -54,6 +54,8 @@ struct Link {
     /// Where the link was sent. It works only while that is the member's address.
     address: String,
     then: String,
+    /// If that is a guardian's: when the member turns 18.
+    until_ms: Option<u64>,
 }
 
 /// Asks for an address. The link leads to the page `then`.
@@ -129,7 +131,10 @@ pub(crate) async fn contacts(site: &Site, address: String) -> Result<Vec<Contact
         Vec::new(),
     );
     for contact in all {
-        if !site.service.is_merged(contact.member_id.clone()).await? {
+        let id = &contact.member_id;
+        if !site.service.is_merged(id.clone()).await?
+            && site.service.sends_email_to(id.clone()).await?
+        {
             present.push(contact);
         }
     }
@@ -143,6 +148,7 @@ async fn send(site: &Site, address: String, then: &str) -> Result<(), Refusal> {
         name,
         address,
         language,
+        until_ms,
     } in contacts
     {
         let name = if name.is_empty() {
@@ -158,6 +164,7 @@ async fn send(site: &Site, address: String, then: &str) -> Result<(), Refusal> {
             requested_ms: now_ms(),
             address: address.clone(),
             then: then.to_owned(),
+            until_ms,
         };
         let needs_key = site.service.needs_own_key(link.member_id.clone()).await?;
         let reason = chosen.apply(|| {
@@ -283,7 +290,13 @@ async fn accept(
 ) -> Result<Response, Response> {
     let (site, jar) = (&app.site, CookieJar::of(&app.site, client));
     let link = read(site, &ticket).await?;
-    let key = everyday::issue(site, link.member_id.clone(), Some(link.requested_ms)).await;
+    let key = everyday::issue(
+        site,
+        link.member_id.clone(),
+        link.requested_ms,
+        link.until_ms,
+    )
+    .await;
     let key = key.map_err(|refusal| ErrorPage::from(refusal).into_response())?;
     sso::address::link_opened(site, jar, &headers, &link.member_id, &link.address).await;
     let mut response = everyday::sign_in(jar, &key, &link.then);

@@ -29,9 +29,9 @@ use crate::{
 };
 
 register! {
-    member("/desk/sign-in/{id}", get(code)).under("/desk/members");
-    member("/desk/do/sign-in", composed(issue));
-    public("/sign-in/staff/{id}", get(open).post(accept));
+    member("/desk/sign-in/{id}", ANY, get(code)).under("/desk/members");
+    member("/desk/do/sign-in", ANY, composed(issue));
+    public("/sign-in/staff/{id}", ANY, get(open).post(accept));
 }
 
 /// An everyday key that waits for the member's browser.
@@ -63,7 +63,7 @@ pub(in crate::identity) async fn issue(admin: Admin, posted: PostedForm) -> Resu
     let plan = Plan::of(&KeyIssue {
         member_id: member_id.clone(),
         key: key.public_key().to_vec(),
-        requested_ms: 0,
+        ..KeyIssue::default()
     });
     let id = hex::encode(dctrl_auth::fresh_request_id());
     admin.app.handovers.put(

@@ -30,7 +30,7 @@ use crate::{
 
 pub(crate) const PATH: &str = "/sign-in/full-rights";
 
-register! { public(PATH, get(page).post(request)); }
+register! { public(PATH, ANY, get(page).post(request)); }
 
 async fn page(State(app): State<Arc<AppState>>, mut request: Parts) -> Result<Response, ErrorPage> {
     let own_key = match Visitor::from_request_parts(&mut request, &app).await? {

@@ -26,7 +26,7 @@ use crate::{
 /// How often the link's key tries to revoke itself while the federation does not answer.
 const REVOKE_TRIES: usize = 10;
 
-register! { public("/sign-in/link/{code}", get(page).post(accept)); }
+register! { public("/sign-in/link/{code}", ANY, get(page).post(accept)); }
 
 fn read(code: &str) -> Result<SignInLink, Refusal> {
     let link = SignInLink::parse(code).ok_or_else(|| not_found(t!("link-this-is-no-sign")))?;

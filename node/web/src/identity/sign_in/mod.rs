@@ -39,8 +39,8 @@ const THEN_BYTES_MAX: usize = 300;
 pub(crate) const CODE_NEEDED: &str = "factor.needed";
 
 register! {
-    public("/sign-in", get(first).post(password)).help("members/sign-in");
-    public("/sign-in/code", get(first).post(code));
+    public("/sign-in", NONE, get(first).post(password)).help("members/sign-in");
+    public("/sign-in/code", NONE, get(first).post(code));
 }
 
 /// The page to show after signing in: `wanted` if that is one for members, so that no link leads to

@@ -26,8 +26,8 @@ use crate::{
 };
 
 register! {
-    public("/sign-in/passkey", post(with_passkey));
-    public("/sign-in/lost", get(lost)).help("members/lost-phone");
+    public("/sign-in/passkey", NONE, post(with_passkey));
+    public("/sign-in/lost", NONE, get(lost)).help("members/lost-phone");
 }
 
 /// Stands in for the page at `uri`. `key` is the browser's own, once its script has shown that.

@@ -19,8 +19,8 @@ use crate::{
 };
 
 register! {
-    public("/sign-in/forgot", get(first).post(forgot));
-    public("/sign-in/reset", get(linked).post(reset));
+    public("/sign-in/forgot", NONE, get(first).post(forgot));
+    public("/sign-in/reset", NONE, get(linked).post(reset));
 }
 
 async fn first(State(app): State<Arc<AppState>>) -> Response {

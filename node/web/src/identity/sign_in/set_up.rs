@@ -26,8 +26,8 @@ const TICKET: &str = "dctrl-set-up";
 const PATH: &str = "/sign-in/set-up";
 
 register! {
-    public("/sign-in/new", get(first).post(begin));
-    public(PATH, get(step).post(confirm));
+    public("/sign-in/new", NONE, get(first).post(begin));
+    public(PATH, NONE, get(step).post(confirm));
 }
 
 /// `typed` gives what a field is to show.

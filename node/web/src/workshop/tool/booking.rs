@@ -24,7 +24,7 @@ use crate::{
 };
 
 register! {
-    member("/me/do/book", composed(book));
+    member("/me/do/book", ANY, composed(book));
 }
 
 /// The button that cancels a booking, and leads to the page `then`.

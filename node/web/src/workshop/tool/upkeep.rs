@@ -26,8 +26,8 @@ use crate::{
 };
 
 register! {
-    member("/me/tools/{tool}/photo/{fault}", get(photo));
-    member("/me/do/lock-tool", with_file(composed(lock)));
+    member("/me/tools/{tool}/photo/{fault}", ANY, get(photo));
+    member("/me/do/lock-tool", ANY, with_file(composed(lock)));
 }
 
 impl Page<'_> {

@@ -110,6 +110,8 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("contract.notice", &[MEMBERS, &[Suspended]]),
     ("contract.propose", &[MEMBERS]),
     ("contract.sign", &[MEMBERS]),
+    ("credential.review", RUN_A_SITE),
+    ("custody.end", &[MEMBERS]),
     ("debit.cancel", AT_A_SITE),
     ("debit.start", AT_A_SITE),
     ("debt.settle", WAY_OUT),

@@ -1,15 +1,17 @@
-//! `offer.accept`: a member agrees to roles, a club membership, credit, or the move of a machine.
+//! `offer.accept`: a member agrees to roles, a club membership, credit, custody, or the move of a machine.
 
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{Machine, Offer, OfferAccept, Refusal, SiteMember};
+use dctrl_proto::v1::{Club, Machine, Offer, OfferAccept, Refusal, SiteMember};
 
 use super::enrol::{self, Enrolment};
+use crate::club::custody;
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{denied, ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::identity::sites::{people, rights};
+use crate::identity::credentials::Maker;
+use crate::identity::sites::{offices, people, rights};
 use crate::identity::{club_records, members, offers, persons};
 use crate::money::tabs::limit::Limits;
 use crate::vending::machines::moves;
@@ -19,6 +21,7 @@ pub(crate) enum Plan {
     Membership(Box<Enrolment>),
     Move(Box<Machine>),
     Limits(Limits),
+    Custody(Box<Club>),
 }
 
 fn roles(view: &View<'_>, offer: &Offer) -> Result<Plan, Refusal> {
@@ -62,6 +65,10 @@ impl Action for OfferAccept {
             let machine = moves::require_open(view, &offer)?;
             return Ok((offer, Plan::Move(Box::new(machine))));
         }
+        if !offer.node.is_empty() {
+            let club = custody::accepted(view, &offer)?;
+            return Ok((offer, Plan::Custody(Box::new(club))));
+        }
         let (by, site_id) = (&offer.offered_by, &offer.site_id);
         if let Some(set) = &offer.limits {
             let is_operator =
@@ -85,15 +92,21 @@ impl Action for OfferAccept {
     }
 
     fn execute(self, (offer, plan): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+        let maker = Maker::named(&offer.offered_by);
         match plan {
+            Plan::Custody(club) => {
+                offers::end(scope, &offer);
+                custody::save(scope, &club);
+            }
             Plan::Move(machine) => moves::accept(scope, offer, *machine),
-            Plan::Membership(enrolment) => enrolment.carry_out(scope, &offer.offered_by),
+            Plan::Membership(enrolment) => enrolment.carry_out(scope, &maker),
             Plan::Limits(limits) => {
                 offers::end(scope, &offer);
                 limits.carry_out(scope);
             }
             Plan::Roles(row) => {
                 offers::end(scope, &offer);
+                offices::record(scope, &row, &maker);
                 people::grant(scope, row, &offer.offered_by);
             }
         }

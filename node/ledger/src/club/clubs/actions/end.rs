@@ -261,7 +261,7 @@ impl Action for MembershipEnd {
         }
         let is_own = caller.member_id()? == self.member_id;
         // Taking a notice back is consent to further dues, and giving it also ends admin roles.
-        if caller.is_everyday {
+        if caller.is_everyday() {
             let is_harmless = !self.withdraw && rights::is_ordinary(view.state, &self.member_id);
             caller.require_own_key_unless(is_harmless && !caller.is_from_staff())?;
         }

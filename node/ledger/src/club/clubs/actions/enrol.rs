@@ -15,7 +15,9 @@ use crate::core::refuse::{denied, ensure, exists, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
+use crate::identity::credentials::Maker;
 use crate::identity::members::suspension;
+use crate::identity::persons::Writer;
 use crate::identity::sites::{people, rights};
 use crate::identity::{club_records, members, offers, persons, responsibility};
 use crate::jobs::email;
@@ -202,12 +204,17 @@ impl Action for MembershipSet {
                 if let Some(details) = &enrolment.details
                     && members::find(scope, &self.member_id).is_some()
                 {
-                    persons::addresses::follow(scope, caller, &self.member_id, details);
+                    persons::addresses::follow_in_version_3(
+                        scope,
+                        caller,
+                        &self.member_id,
+                        details,
+                    );
                 }
                 let (by_id, household_from) =
                     (&caller.signing_member().id, enrolment.household_from);
                 let payer_id = enrolment.membership.payer_id().clone();
-                enrolment.carry_out(scope, by_id);
+                enrolment.carry_out(scope, &Maker::of(caller));
                 if let Some(from) = household_from {
                     changes::count(scope, &payer_id, by_id);
                     changes::join_household(scope, &self.member_id, from, by_id);
@@ -347,8 +354,8 @@ impl Enrolment {
         }
     }
 
-    pub(super) fn carry_out(mut self, scope: &mut Scope<'_>, by_id: &MemberId) {
-        self.record(scope, by_id);
+    pub(super) fn carry_out(mut self, scope: &mut Scope<'_>, maker: &Maker) {
+        self.record(scope, &maker.id);
         let id = &self.membership.member_id;
         register(scope, id);
         let offered = Offer {
@@ -364,7 +371,12 @@ impl Enrolment {
             people::save(scope, row);
         }
         if let Some(details) = self.details {
-            persons::keep_sealed(scope, id, details, Some(&self.membership.site_id));
+            persons::keep_sealed(
+                scope,
+                id,
+                details,
+                &Writer::of_club(maker, &self.membership.site_id),
+            );
             if let Some(mark) = &mut self.membership.last_import {
                 mark.person_version = persons::person(scope, id).version;
             }

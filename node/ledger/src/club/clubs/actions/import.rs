@@ -20,6 +20,8 @@ use crate::core::{
     registry::Action,
     scope::{Scope, View},
 };
+use crate::identity::credentials::Maker;
+use crate::identity::persons::Writer;
 use crate::identity::{
     club_records, members, persons,
     sites::{people, rights},
@@ -194,12 +196,17 @@ impl Action for MembershipImport {
         }))
     }
 
-    fn execute(self, plan: Box<Plan>, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, plan: Box<Plan>, scope: &mut Scope<'_>, caller: &Caller) -> String {
         let (id, site_id) = (plan.at_site.member_id.clone(), plan.at_site.site_id.clone());
         enrol::register(scope, &id);
         people::save(scope, plan.at_site);
         if let Some(details) = plan.details {
-            persons::keep_sealed(scope, &id, details, Some(&site_id));
+            persons::keep_sealed(
+                scope,
+                &id,
+                details,
+                &Writer::of_club(&Maker::of(caller), &site_id),
+            );
         }
         if self.only_essential {
             let mut person = persons::person(scope, &id);

@@ -17,6 +17,8 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::spent::Cap;
 use crate::core::{decided, former_keys, ids, public_key};
+use crate::identity::credentials::Maker;
+use crate::identity::persons::Writer;
 use crate::identity::persons::{self, custodians};
 use crate::identity::sites::rights;
 use crate::identity::{club_records, members, responsibility};
@@ -108,7 +110,12 @@ impl Action for MembershipRequest {
         };
         members::save(scope, member);
         apply::carry_out(scope, membership);
-        persons::keep_sealed(scope, &id, details, None);
+        let applicant = Writer {
+            maker: &Maker::default(),
+            club: None,
+            changed: None,
+        };
+        persons::keep_sealed(scope, &id, details, &applicant);
         // Only the club's custodian has signed for this address.
         persons::addresses::record(scope, &id, Some(&self.site_id));
         apply::tell_if_waiting(scope, &id);

@@ -4,23 +4,24 @@ use std::collections::BTreeSet;
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::calendar::Zone;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::refusal::Reason;
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{Club, ClubSet, DuesPlan, Refusal};
+use dctrl_proto::v1::{Club, ClubSet, DuesPlan, Offer, Refusal};
 
 use crate::club::treasury;
-use crate::club::{clubs, contracts, dues, reports};
+use crate::club::{clubs, contracts, custody, dues, payment_accounts, reports};
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, invalid, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::sites::rights;
-use crate::identity::{club_records, nodes, persons};
+use crate::identity::{club_records, nodes};
 use crate::money::{exchange_rates::rates, wallet};
 use crate::vending::prices;
 
-/// Plans, data custodians, and readers of reports.
+/// Plans, and readers of reports.
 const NAMED_MAX: usize = 32;
 const REMINDERS_MAX: usize = 8;
 
@@ -55,6 +56,25 @@ fn check_plans(plans: &[DuesPlan]) -> Result<(), Refusal> {
     })
 }
 
+fn check_rest(club: &Club, has_custodian: bool) -> Result<(), Refusal> {
+    rule(
+        has_custodian && club.keepers.len() <= custody::CUSTODIANS_MAX,
+        "keepers",
+        reason!("club.terms/custodians"),
+    )?;
+    rule(
+        club.report_to.len() <= NAMED_MAX,
+        "report_to",
+        reason!("club.terms/members"),
+    )?;
+    rule(
+        club.retention_days <= Club::RETENTION_DAYS_MAX,
+        "retention_days",
+        reason!("club.terms/retention"),
+    )?;
+    check_plans(&club.plans)
+}
+
 /// Refuses a new currency that the club could not bill in.
 fn require_currency(view: &View<'_>, club: &Club, has_members: bool) -> Result<(), Refusal> {
     ensure(!has_members, || precond(reason!("club.currency")))?;
@@ -80,7 +100,8 @@ fn follow_prices(before: &Club, club: &mut Club, height: u64) {
 }
 
 impl Action for ClubSet {
-    type Plan = Club;
+    /// The club, and the offers to custodians who have yet to agree.
+    type Plan = (Club, Vec<Offer>);
 
     fn check(&self) -> Result<(), Refusal> {
         let club = self.club.clone().unwrap_or_default();
@@ -134,26 +155,20 @@ impl Action for ClubSet {
             "quiet_from",
             reason!("club.terms/hour"),
         )?;
-        rule(
-            (1..=NAMED_MAX).contains(&club.keepers.len()),
-            "keepers",
-            reason!("club.terms/custodians"),
-        )?;
-        rule(
-            club.report_to.len() <= NAMED_MAX,
-            "report_to",
-            reason!("club.terms/members"),
-        )?;
-        rule(
-            club.retention_days <= Club::RETENTION_DAYS_MAX,
-            "retention_days",
-            reason!("club.terms/retention"),
-        )?;
-        check_plans(&club.plans)
+        // Whether a club may have no custodian depends on the state.
+        match club.keepers.is_empty() {
+            true => Ok(()),
+            false => check_rest(&club, true),
+        }
     }
 
-    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Club, Refusal> {
-        let (state, club) = (view.state, self.club.clone().unwrap_or_default());
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
+        let (state, mut club) = (view.state, self.club.clone().unwrap_or_default());
+        if club.keepers.is_empty() {
+            let still_waits = view.has(Change::AgreedCustody)
+                && club_records::find(state, &club.site_id).is_some_and(|it| it.keepers.is_empty());
+            check_rest(&club, still_waits)?;
+        }
         rights::site(state, caller, Self::ACTION, &club.site_id)?;
         let names: Vec<String> = nodes::names(state).into_values().collect();
         for name in club
@@ -196,30 +211,39 @@ impl Action for ClubSet {
             })?;
         }
         contracts::membership::require_club(state, &before, &club)?;
-        Ok(Club {
+        payment_accounts::require_person(view, caller, &before, &club)?;
+        let offers = custody::ask(view, caller, &before, &mut club)?;
+        let club = Club {
             statement_until: before.statement_until,
             fields: before.fields,
             documents: before.documents,
             has_workshop: before.has_workshop,
             has_calendars: before.has_calendars,
             ..club
-        })
+        };
+        Ok((club, offers))
     }
 
-    fn execute(self, mut club: Club, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(
+        self,
+        (mut club, offers): Self::Plan,
+        scope: &mut Scope<'_>,
+        caller: &Caller,
+    ) -> String {
         let before = club_records::find(scope, &club.site_id).unwrap_or_default();
         follow_prices(&before, &mut club, scope.height());
         clubs::save(scope, club.clone());
         dues::review_club_soon(scope, &club.site_id);
         if before.keepers != club.keepers {
-            persons::custodians::settle_club(scope, &club.site_id);
-            crate::club::cards::custodians_changed(scope, &club);
+            custody::follow(scope, &club);
         }
         if before.zone_rule != club.zone_rule {
             prices::zone_changed(scope, &club.site_id);
             crate::vending::programs::zone_changed(scope, &club.site_id);
         }
         reports::club_changed(scope, &before, &club);
-        club.site_id.into()
+        payment_accounts::bank_account_saved(scope, caller, &before, &club);
+        let offered = Vec::from_iter(offers.into_iter().map(|it| custody::offer(scope, it)));
+        (offered.into_iter().next()).unwrap_or_else(|| club.site_id.into())
     }
 }

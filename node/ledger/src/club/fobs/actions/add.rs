@@ -1,8 +1,10 @@
 //! `fob.add`: a site gives out a fob.
 
 use dctrl_proto::action::Payload;
+use dctrl_proto::credential::FOB;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{Fob, FobAdd, Refusal};
+use dctrl_proto::v1::{Credential, CredentialOrigin, Fob, FobAdd, Refusal};
 
 use crate::StateRead;
 use crate::club::fobs::{self, keys};
@@ -11,6 +13,7 @@ use crate::core::refuse::{ensure, exists, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
+use crate::identity::credentials::{self, Maker};
 use crate::identity::sites::rights;
 use crate::identity::{club_records, responsibility};
 
@@ -88,7 +91,7 @@ impl Action for FobAdd {
         Ok(gone)
     }
 
-    fn execute(self, gone: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, gone: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
         for fob in &gone {
             fobs::remove(scope, fob);
         }
@@ -107,6 +110,25 @@ impl Action for FobAdd {
             &hex::encode(&fob.id),
             &responsibility::for_site(scope, &fob.site_id),
         );
+        record(scope, &fob, &Maker::of(caller));
         hex::encode(fob.id)
     }
+}
+
+fn record(scope: &mut Scope<'_>, fob: &Fob, maker: &Maker) {
+    if !scope.has(Change::Credentials) {
+        return;
+    }
+    let (permission, is_sensitive) =
+        match rights::has(scope, &maker.id, &fob.site_id, Permission::People) {
+            true => (Permission::People, false),
+            false => (Permission::Invite, true),
+        };
+    let it = Credential {
+        member_id: fob.member_id.clone(),
+        origin: CredentialOrigin::Staff.into(),
+        is_sensitive,
+        ..credentials::by_role(&fob.site_id, &maker.id, permission)
+    };
+    credentials::record(scope, FOB, &hex::encode(&fob.id), maker, it);
 }

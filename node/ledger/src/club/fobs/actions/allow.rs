@@ -5,6 +5,7 @@
 
 use std::collections::BTreeSet;
 
+use dctrl_proto::credential::FOB_ELSEWHERE;
 use dctrl_proto::v1::{Fob, FobAllow, MemberId, Refusal, Verdict};
 
 use crate::club::doors::access_log;
@@ -14,6 +15,7 @@ use crate::core::ids;
 use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::identity::credentials::{self, Maker};
 use crate::identity::sites::{self, rights};
 use crate::identity::{machine_records, responsibility};
 
@@ -92,13 +94,14 @@ impl Action for FobAllow {
         })
     }
 
-    fn execute(self, plan: Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, plan: Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
         for fob in &plan.gone {
             fobs::remove(scope, fob);
         }
         fobs::insert(scope, &plan.fob);
         let id = hex::encode(plan.fob.id);
         fobs::QUOTA.take(scope, &id, &plan.operator_id);
+        credentials::derive(scope, &Maker::of(caller), FOB_ELSEWHERE, &id);
         id
     }
 }

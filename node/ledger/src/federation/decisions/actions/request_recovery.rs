@@ -1,6 +1,7 @@
 //! `recovery.request`: a member asks for full rights on a new device.
 
 use dctrl_proto::action::Payload;
+use dctrl_proto::credential::RECOVERY;
 use dctrl_proto::proposal::decision_id;
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{
@@ -18,9 +19,10 @@ use crate::core::scope::{Scope, View};
 use crate::core::{public_key, tables};
 use crate::federation::decisions::effect;
 use crate::federation::decisions::open::{self, is_request, recovers};
+use crate::identity::credentials::{self, Maker};
 use crate::identity::members::limits::PerDay;
 use crate::identity::sites::people;
-use crate::identity::{club_records, grants, members, responsibility};
+use crate::identity::{club_records, members, responsibility};
 use crate::jobs::email;
 
 /// For how long the operators can approve.
@@ -86,7 +88,9 @@ impl Action for RecoveryRequest {
             freeze::begin(scope, caller);
         }
         let id = open.id.clone();
-        grants::derive(scope, caller, grants::RECOVERY, &id);
+        if caller.is_everyday() {
+            credentials::derive(scope, &Maker::of(caller), RECOVERY, &id);
+        }
         requests(&open.proposed_by).count(scope);
         for operator in members::operators(scope) {
             email::enqueue(scope, &operator.id, &SiteId::NONE, MailKind::Approval, &id);

@@ -13,6 +13,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::hosting::{authority, webhooks};
 use crate::identity::club_records;
+use crate::identity::credentials::Maker;
 use crate::identity::sites::rights;
 
 impl Action for ChatSet {
@@ -48,7 +49,7 @@ impl Action for ChatSet {
     fn execute(self, before: Self::Plan, scope: &mut Scope<'_>, caller: &Caller) -> String {
         let mut hook = before.unwrap_or_else(|| create(scope, self.site_id, self.id));
         if hook.chat != self.chat {
-            authority::record_webhook(scope, &hook, &caller.signing_member().id);
+            authority::record_webhook(scope, &hook, &Maker::of(caller));
         }
         (hook.url, hook.topics, hook.chat) = (self.url, self.topics, self.chat);
         webhooks::renew(&mut hook);

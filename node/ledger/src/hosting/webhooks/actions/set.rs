@@ -14,6 +14,7 @@ use crate::core::refuse::{ensure, exhausted, exists, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::hosting::{authority, webhooks};
+use crate::identity::credentials::Maker;
 use crate::identity::responsibility;
 use crate::identity::sites::rights;
 
@@ -65,7 +66,7 @@ impl Action for WebhookSet {
         // Another receiver must not get signatures that the old one would accept.
         if hook.url != self.url {
             (hook.previous_senders, hook.previous_until_ms) = (Vec::new(), 0);
-            authority::record_webhook(scope, &hook, &caller.signing_member().id);
+            authority::record_webhook(scope, &hook, &Maker::of(caller));
         }
         (hook.url, hook.topics) = (self.url, self.topics);
         webhooks::renew(&mut hook);

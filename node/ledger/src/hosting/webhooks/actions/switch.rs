@@ -9,6 +9,7 @@ use crate::core::refuse::{ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::hosting::{authority, webhooks};
+use crate::identity::credentials::Maker;
 use crate::identity::sites::rights;
 
 impl Action for WebhookSwitch {
@@ -29,9 +30,7 @@ impl Action for WebhookSwitch {
     fn execute(self, mut hook: Webhook, scope: &mut Scope<'_>, caller: &Caller) -> String {
         match self.step() {
             WebhookStep::Remove => {
-                scope.delete(webhooks::key(&self.site_id, &self.id));
-                webhooks::QUOTA.release(scope, &format!("{}/{}", self.site_id, self.id));
-                authority::forget_webhook(scope, &hook);
+                authority::remove_webhook(scope, &hook);
                 return self.id;
             }
             WebhookStep::Skip => {
@@ -42,7 +41,7 @@ impl Action for WebhookSwitch {
         }
         hook.paused = self.step() == WebhookStep::Pause;
         if !hook.paused {
-            authority::resume_webhook(scope, &hook, &caller.signing_member().id);
+            authority::resume_webhook(scope, &hook, &Maker::of(caller));
         }
         webhooks::renew(&mut hook);
         webhooks::save(scope, hook)

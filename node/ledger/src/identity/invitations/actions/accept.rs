@@ -1,6 +1,7 @@
 //! `invitation.accept`: become a member, or get further roles.
 
 use dctrl_proto::member_key::{invitation_id, invitation_proof_bytes};
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     FederationPart, InvitationAccept, IssuedInvitation, Member, MemberId, MemberStatus, Refusal,
@@ -15,9 +16,10 @@ use crate::core::refuse::{denied, ensure, exists, unauth};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{decided, former_keys, ids, public_key, signatures, tables};
+use crate::identity::credentials::devices;
 use crate::identity::invitations::{self, ACCEPTED, issue};
 use crate::identity::members::{self, all_keys, suspension};
-use crate::identity::sites::{people, rights};
+use crate::identity::sites::{offices, people, rights};
 use crate::identity::{club_records, foreign_members, responsibility};
 
 /// A member's record and roles after accepting.
@@ -102,6 +104,19 @@ fn newcomer(
     })
 }
 
+/// Records who has given the roles, and who could have taken a listed member's first key.
+fn record(scope: &mut Scope<'_>, caller: &Caller, id: &MemberId, row: Option<&SiteMember>) {
+    let issued = tables::must(invitations::find(scope, &invitation_id(&caller.key)));
+    let maker = invitations::authority::maker(scope, &issued);
+    if let Some(row) = row {
+        offices::record(scope, row, &maker);
+    }
+    let is_listed = members::find(scope, id).is_some_and(|it| it.key.is_empty());
+    if is_listed && !foreign_members::is_foreign(scope, id) {
+        devices::record_first_key(scope, id, &club_records::site_of(scope, id), &maker);
+    }
+}
+
 impl Action for InvitationAccept {
     /// `None` if they have already accepted this invitation.
     type Plan = Option<Joined>;
@@ -180,6 +195,9 @@ impl Action for InvitationAccept {
                 if at_site.is_none() && people::home(scope, &member.id).is_empty() {
                     responsibility::assign_member(scope, &member.id, &operator_id);
                 }
+            }
+            if scope.has(Change::Credentials) {
+                record(scope, caller, &member.id, at_site.as_ref());
             }
             members::save(scope, member);
             if let Some(row) = at_site {

@@ -7,7 +7,8 @@ use crate::core::caller::Caller;
 use crate::core::refuse::{denied, ensure};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::identity::invitations::issue;
+use crate::identity::credentials::Maker;
+use crate::identity::invitations::{authority, issue};
 use crate::identity::sites::rights;
 
 impl Action for InvitationMake {
@@ -40,6 +41,8 @@ impl Action for InvitationMake {
     }
 
     fn execute(self, invitation: Invitation, scope: &mut Scope<'_>, caller: &Caller) -> String {
-        issue::carry_out(scope, invitation, &caller.signing_member().id)
+        let id = issue::carry_out(scope, invitation, &caller.signing_member().id);
+        authority::record_maker(scope, &id, &Maker::of(caller));
+        id
     }
 }

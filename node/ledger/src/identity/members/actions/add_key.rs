@@ -1,5 +1,6 @@
 //! `key.add`: adds a signing key to a member.
 
+use dctrl_proto::credential::DEVICE;
 use dctrl_proto::member_key::key_proof_bytes;
 use dctrl_proto::v1::{KeyAdd, KeyOrigin, Member, MemberKey, Refusal};
 
@@ -12,7 +13,8 @@ use crate::core::registry::{self, Action};
 use crate::core::scope::{Scope, View};
 use crate::core::{former_keys, ids, key_kinds, tables};
 use crate::identity::club_records;
-use crate::identity::members::{self};
+use crate::identity::credentials::{self, Maker};
+use crate::identity::members;
 
 /// The most actions that a key's limits can list.
 const ACTIONS_MAX: usize = 32;
@@ -74,8 +76,9 @@ impl Action for KeyAdd {
         Ok(member)
     }
 
-    fn execute(self, member: Member, scope: &mut Scope<'_>, _: &Caller) -> String {
-        let id = member.id.clone();
+    fn execute(self, member: Member, scope: &mut Scope<'_>, caller: &Caller) -> String {
+        let (id, key) = (member.id.clone(), self.key.unwrap_or_default().key);
+        credentials::derive(scope, &Maker::of(caller), DEVICE, &hex::encode(key));
         members::save(scope, member);
         id.into()
     }

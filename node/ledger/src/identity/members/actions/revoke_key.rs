@@ -1,12 +1,13 @@
 //! `key.revoke`: a member's key is good for nothing from now on.
 
-use dctrl_proto::v1::{KeyKind, KeyRevoke, Member, Refusal};
+use dctrl_proto::v1::{KeyRevoke, Member, Refusal};
 
 use crate::core::caller::{self, Caller};
 use crate::core::refuse::{ensure, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{decided, ids, recovery};
+use crate::identity::credentials::devices;
 use crate::identity::members;
 use crate::identity::nodes::server_keys;
 
@@ -19,7 +20,7 @@ impl Action for KeyRevoke {
     }
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Member, Refusal> {
-        let mut member = caller.signing_member().clone();
+        let member = caller.signing_member().clone();
         let is_everyday = member
             .keys
             .iter()
@@ -35,20 +36,9 @@ impl Action for KeyRevoke {
             && members::all_keys(&member).any(|key| *key == self.key)
             && server_keys::is_on_a_server(view.state, &self.key);
         ensure(!is_protected, || precond(reason!("key.server")))?;
-        if member.key == self.key {
-            // The next one takes its place.
-            let full = member
-                .keys
-                .iter()
-                .position(|one| one.limits.is_none() && one.kind() == KeyKind::Ed25519);
-            let full = full.ok_or_else(|| precond(reason!("key.last")))?;
-            member.key = member.keys.remove(full).key;
-            return Ok(member);
-        }
-        let before = member.keys.len();
-        member.keys.retain(|one| one.key != self.key);
-        ensure(member.keys.len() < before, || not_found(reason!("key.own")))?;
-        Ok(member)
+        let is_own = members::all_keys(&member).any(|key| *key == self.key);
+        ensure(is_own, || not_found(reason!("key.own")))?;
+        devices::without(member, &self.key).ok_or_else(|| precond(reason!("key.last")))
     }
 
     fn execute(self, member: Member, scope: &mut Scope<'_>, caller: &Caller) -> String {
@@ -62,7 +52,10 @@ impl Action for KeyRevoke {
         if people.any(|one| one.id == id && one.key == self.key) {
             decided::follow(scope, &member);
         }
-        members::save(scope, member);
+        match caller.key[..] == self.key[..] {
+            true => members::save(scope, member),
+            false => devices::save_after_loss(scope, member, &caller.key),
+        }
         id.into()
     }
 }

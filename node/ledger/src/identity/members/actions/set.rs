@@ -15,6 +15,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::wording::quoted;
 use crate::core::{former_keys, ids, public_key};
+use crate::identity::credentials::{Maker, devices};
 use crate::identity::members::change::Update;
 use crate::identity::members::{self, is_operator};
 use crate::identity::sites::{people, rights};
@@ -114,7 +115,10 @@ impl Action for MemberSet {
         }
         let subject = change.carry_out(scope, caller);
         match home {
-            Some(site_id) => people::welcome(scope, &site_id, &id),
+            Some(site_id) => {
+                people::welcome(scope, &site_id, &id);
+                devices::record_first_key(scope, &id, &site_id, &Maker::of(caller));
+            }
             None if is_new => responsibility::assign_member(scope, &id, by),
             None => {}
         }

@@ -2,6 +2,8 @@
 //! stay.
 
 use dctrl_proto::action::Role;
+use dctrl_proto::credential::ADDRESS;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::is_admin_role;
 use dctrl_proto::v1::{
     Member, MemberId, Membership, Person, PersonErase, Refusal, SignedSats, SiteId,
@@ -13,6 +15,7 @@ use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
+use crate::identity::credentials;
 use crate::identity::persons::{self, custodians};
 use crate::identity::sites::{people, rights};
 use crate::identity::texts::erasure::Erasure;
@@ -116,12 +119,17 @@ impl Action for PersonErase {
                 version: before.version + 1,
                 details: None,
                 club_sealed: Vec::new(),
+                earlier: Vec::new(),
+                is_mail_stopped: false,
                 bounced: false,
                 handover: false,
                 erased_height,
                 ..before
             },
         );
+        if scope.has(Change::Credentials) {
+            credentials::forget(scope, ADDRESS, &member.id);
+        }
         erasure(scope, caller, &member.id).carry_out(scope, &member.id, is_whole);
         member.keys.iter_mut().for_each(|key| key.label.clear());
         if is_whole {

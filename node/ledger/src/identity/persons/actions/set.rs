@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
     DataKeeper, MemberEvent, MemberId, Membership, Person, PersonSet, Refusal, SealedDetails,
@@ -13,7 +14,8 @@ use crate::core::ids;
 use crate::core::refuse::{denied, ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::identity::persons::{self, addresses, custodians};
+use crate::identity::credentials::Maker;
+use crate::identity::persons::{self, addresses, custodians, earlier};
 use crate::identity::{club_records, members, responsibility, sites::rights};
 
 /// More than the longest details take.
@@ -28,7 +30,7 @@ pub(crate) fn require_sealed(
 ) -> Result<SealedDetails, Refusal> {
     let nodes: BTreeSet<&String> = details.wraps.iter().map(|wrap| &wrap.node).collect();
     let fits = details.sealed.len() <= SEALED_BYTES_MAX
-        && details.mail_digest.len() <= DIGEST_BYTES
+        && details.mail_digest.len().max(details.iban_digest.len()) <= DIGEST_BYTES
         && nodes.len() == details.wraps.len();
     ensure(fits && !nodes.is_empty(), || {
         invalid("details", reason!("person.sealed", max = SEALED_BYTES_MAX))
@@ -39,13 +41,40 @@ pub(crate) fn require_sealed(
     })
 }
 
-/// Stores a new version of the details. `club` has written it, or else the member has.
+/// Who writes a new version of somebody's details.
+pub(crate) struct Writer<'a> {
+    pub(crate) maker: &'a Maker,
+    /// The club in whose name they write, unless it is in the member's.
+    pub(crate) club: Option<&'a SiteId>,
+    /// The fields that they say have changed.
+    pub(crate) changed: Option<&'a [String]>,
+}
+
+impl<'a> Writer<'a> {
+    /// Somebody who enrols or imports a member.
+    pub(crate) fn of_club(maker: &'a Maker, site_id: &'a SiteId) -> Self {
+        Self {
+            maker,
+            club: Some(site_id),
+            changed: None,
+        }
+    }
+}
+
+/// Stores a new version of the details.
 pub(crate) fn keep_sealed(
     scope: &mut Scope<'_>,
     member_id: &MemberId,
     details: SealedDetails,
-    club: Option<&SiteId>,
+    writer: &Writer<'_>,
 ) {
+    let (club, mut is_mail_stopped, mut saved_ms) = (writer.club, false, 0);
+    if scope.has(Change::Credentials) {
+        let before = persons::person(scope, member_id);
+        earlier::announce(scope, &before, &details, writer.changed);
+        is_mail_stopped = addresses::follow(scope, writer.maker, &before, &details);
+        saved_ms = scope.time_ms();
+    }
     addresses::record(scope, member_id, club);
     let mut before = persons::person(scope, member_id);
     if let Some(site_id) = club {
@@ -62,6 +91,8 @@ pub(crate) fn keep_sealed(
             details: Some(details),
             bounced: false,
             handover: false,
+            is_mail_stopped,
+            saved_ms,
             ..before
         },
     );
@@ -135,12 +166,17 @@ impl Action for PersonSet {
         scope: &mut Scope<'_>,
         caller: &Caller,
     ) -> String {
-        addresses::follow(scope, caller, &self.member_id, &details);
-        keep_sealed(scope, &self.member_id, details, club.as_ref());
+        addresses::follow_in_version_3(scope, caller, &self.member_id, &details);
+        let writer = Writer {
+            maker: &Maker::of(caller),
+            club: club.as_ref(),
+            changed: Some(&self.changed),
+        };
+        keep_sealed(scope, &self.member_id, details, &writer);
         if caller.member_id() == Ok(&self.member_id) {
             // The club may be behind an everyday key.
             let club = caller
-                .is_everyday
+                .is_everyday()
                 .then(|| club_records::site_of(scope, &self.member_id));
             addresses::record(scope, &self.member_id, club.as_ref());
         }

@@ -8,7 +8,8 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::identity::sites::{people, rights};
+use crate::identity::credentials::Maker;
+use crate::identity::sites::{offices, people, rights};
 use crate::identity::{foreign_members, members, offers, responsibility};
 
 pub(crate) enum Plan {
@@ -56,6 +57,7 @@ impl Action for SiteGrant {
             Plan::Offer(offer) => offers::save(scope, *offer),
             Plan::Grant(row) => {
                 offers::end(scope, &offer_of(row.clone()));
+                offices::record(scope, &row, &Maker::of(caller));
                 people::grant(scope, row, &caller.signing_member().id);
                 self.member_id.into()
             }

@@ -2,14 +2,16 @@
 //! in an email.
 
 use dctrl_proto::action::Role;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{MailChoose, Person, Refusal};
 
 use crate::core::caller::Caller;
 use crate::core::ids;
-use crate::core::refuse::{ensure, not_found};
+use crate::core::refuse::{denied, ensure, not_found};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::nodes;
+use crate::identity::persons::consent::Consent;
 use crate::identity::persons::{self, custodians};
 
 impl Action for MailChoose {
@@ -28,6 +30,10 @@ impl Action for MailChoose {
             let keeps = custodians::was_given(view, &node, custodians::wraps(&person), Vec::new)
                 && is_named();
             ensure(keeps, || not_found(reason!("person")))?;
+            let speaks_for = || Consent::of(view).speaks_for(view.state, &node, &self.member_id);
+            ensure(!view.has(Change::AgreedCustody) || speaks_for(), || {
+                denied(reason!("mail.choose"))
+            })?;
         } else {
             persons::require_care(view.state, caller, &self.member_id)?;
         }

@@ -9,6 +9,7 @@ use crate::core::refuse::{ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::{nodes, persons};
+use crate::jobs::email::turn::Senders;
 use crate::jobs::email::{self, turn};
 use crate::jobs::executors;
 
@@ -28,7 +29,7 @@ impl Action for MailTake {
     }
 
     fn execute(self, node: Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
-        let (all, now_ms) = (persons::custodians::of_club(scope, None), scope.time_ms());
+        let (all, now_ms) = (Senders::of(&scope.view()), scope.time_ms());
         for id in self.mail_ids {
             let is_own = |one: &MemberMail| {
                 one.state() == MailState::Waiting
@@ -39,7 +40,7 @@ impl Action for MailTake {
                 continue;
             };
             let person = persons::person(scope, &one.member_id);
-            if !person.gets(one.kind()) {
+            if !person.can_get(&one) {
                 email::withdraw(scope, id);
                 continue;
             }

@@ -1,13 +1,14 @@
-//! Finds the grants that a block has put in doubt, and ends those whose reason has gone.
+//! Finds the credentials that a block has put in doubt, and acts on those whose reason has gone.
 //!
 //! That happens at the end of the same block. Only a large change spills over into the next ones.
 
 use std::collections::BTreeSet;
 
-use dctrl_proto::v1::{Club, Member, Membership, SiteMember};
+use dctrl_proto::protocol_version::Change;
+use dctrl_proto::v1::{Club, Credential, Member, Membership, SiteMember};
 use prost::Message;
 
-use super::{GRANTS, Grant};
+use super::{Fate, RECORDS, rule, waiting};
 use crate::StateRead;
 use crate::core::deadlines::Queue;
 use crate::core::index::Index;
@@ -17,16 +18,21 @@ use crate::identity::{club_records, members, responsibility, sites};
 
 pub(super) const TABLES: &[&[u8]] = &[b"grant-review/", b"grant-review-at/"];
 
-/// Grants by the members and the site whose changes can end them.
+pub(super) const NEXT_BLOCK_TABLES: &[&[u8]] = &[b"credential-next/", b"credential-next-at/"];
+
+/// Credentials by the members, the site and the key whose changes can end them.
 pub(super) static BY_SUBJECT: Index = Index {
     name: "grants-by-subject",
-    table: GRANTS,
+    table: RECORDS,
     groups: |key, value| {
-        let grant: Grant = tables::decode(key, value);
+        let it: Credential = tables::decode(key, value);
+        let is_named = [&it.issuer_id, &it.member_id].contains(&&it.by_id);
         let all = [
-            ("site", grant.site_id),
-            ("member", grant.issuer_id),
-            ("member", grant.member_id),
+            ("site", it.site_id.as_str()),
+            ("member", it.issuer_id.as_str()),
+            ("member", it.member_id.as_str()),
+            ("member", if is_named { "" } else { it.by_id.as_str() }),
+            ("key", &hex::encode(&it.key)),
         ];
         let named = all.iter().filter(|(_, id)| !id.is_empty());
         named.map(|(kind, id)| format!("{kind}/{id}")).collect()
@@ -41,25 +47,44 @@ pub(super) static QUEUE: Queue = Queue {
         let prefix = BY_SUBJECT.prefix(subject);
         let start = prefix.len();
         sweep::resume(scope, &QUEUE, subject, vec![prefix], |scope, entry, _| {
-            let row = String::from_utf8_lossy(&entry[start..]);
-            let (kind, id) = row.split_once('/').expect("a grant's kind comes first");
-            review(scope, kind, id);
+            review(scope, &String::from_utf8_lossy(&entry[start..]));
         });
     },
 };
 
-pub(super) fn review(scope: &mut Scope<'_>, kind: &str, id: &str) {
-    let Some(grant) = super::find(scope, kind, id) else {
+/// By credential of a kind that is in lists.
+pub(super) static NEXT_BLOCK: Queue = Queue {
+    table: NEXT_BLOCK_TABLES[0],
+    times: Some(NEXT_BLOCK_TABLES[1]),
+    fire: |scope, name| settle(scope, name, true),
+};
+
+/// Checks the credential that is named `KIND/ID`.
+pub(super) fn review(scope: &mut Scope<'_>, name: &str) {
+    settle(scope, name, false);
+}
+
+fn settle(scope: &mut Scope<'_>, name: &str, is_before_lists: bool) {
+    let Some(mut it) = super::find_named(scope, name) else {
         return;
     };
-    match grant.renewed(scope, kind) {
-        Some(now) if now == grant => {}
-        Some(now) => super::save(scope, kind, id, &now),
-        None => {
-            super::forget(scope, kind, id);
-            for feature in scope.features() {
-                (feature.grant_ended)(scope, kind, id);
-            }
+    let (kind, has_reviews) = (super::kind(&it.kind), scope.has(Change::Credentials));
+    if has_reviews && (kind.is_gone)(scope, &it) {
+        return super::forget(scope, &it.kind, &it.id);
+    }
+    match rule::renewed(scope, &it) {
+        Ok(now) if now == it => {}
+        Ok(now) => super::save(scope, &now),
+        Err(_) if it.is_stopped => {}
+        Err(_) if kind.is_in_lists && !is_before_lists => {
+            NEXT_BLOCK.set(scope, name, Some(scope.time_ms() + 1));
+        }
+        Err(doubt) if has_reviews && !matches!(kind.fate, Fate::Ends) => {
+            waiting::begin(scope, it, doubt);
+        }
+        Err(doubt) => {
+            it.set_doubt(doubt);
+            super::end(scope, &it);
         }
     }
 }
@@ -110,14 +135,14 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
     QUEUE.fire_due(scope);
 }
 
-fn enqueue(scope: &mut Scope<'_>, subject: &str) {
+pub(super) fn enqueue(scope: &mut Scope<'_>, subject: &str) {
     if !scope.scan(&BY_SUBJECT.prefix(subject), None, 1).is_empty() {
         sweep::rewind(scope, &QUEUE, subject);
         QUEUE.enqueue(scope, subject);
     }
 }
 
-/// Has the grants of a removed site reviewed, because their issuers may have had their roles above it.
+/// Has the credentials of a removed site reviewed, because their issuers may have had their roles above it.
 pub(super) fn site_removed(scope: &mut Scope<'_>, site_id: &dctrl_proto::v1::SiteId) {
     enqueue(scope, &format!("site/{site_id}"));
 }
