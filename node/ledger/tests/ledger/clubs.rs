@@ -30,9 +30,8 @@ use dctrl_proto::v1::{
 };
 use serde_json::{Value, json};
 
-use crate::common::{Federation, NODES, OPERATOR};
+use crate::common::{Federation, Key, NODES, OPERATOR};
 use crate::servers::server_key;
-use crate::sites::OTTO;
 use crate::sites::two_sites;
 
 pub(crate) const HOUR: u64 = 3_600_000;
@@ -80,26 +79,34 @@ pub(crate) fn club() -> Federation {
 }
 
 impl Federation {
+    /// Carries out an action that has to succeed. For `club.set`, the custodians agree.
     #[track_caller]
     pub(crate) fn does(&mut self, seed: u8, name: &str, json: Value) {
-        assert_eq!(self.says(seed, name, &json), "", "{name} {json}");
+        let mut rule = self.says(seed, name, &json);
+        if rule.starts_with("custody.") && name == "club.set" {
+            let names = json["club"]["keepers"].as_array().unwrap().iter();
+            self.give_nodes(seed, &Vec::from_iter(names.flat_map(Value::as_str)));
+            rule = self.says(seed, name, &json);
+        }
+        assert_eq!(rule, "", "{name} {json}");
+        if name == "club.set" {
+            self.accept_offers();
+        }
     }
 
-    /// Olga runs the first two nodes. The others are hers too, unless Otto is there.
-    fn name_operators(&mut self) {
-        let has_otto = query::member(&self.state, &"otto".into()).is_some();
-        for (index, node) in NODES.into_iter().enumerate() {
-            let seed = if has_otto && index > 1 {
-                OTTO
-            } else {
-                OPERATOR
-            };
-            self.does(node, "server_key.set", server_key(self, node, seed));
+    /// Has these nodes name somebody as their operator, who can then make them custodians unasked.
+    pub(crate) fn give_nodes(&mut self, operator: u8, names: &[&str]) {
+        let roster = self.roster();
+        for node in roster.all().filter(|it| names.contains(&it.name())) {
+            let key = &node.node.as_ref().unwrap().key;
+            let seed = (0..=u8::MAX)
+                .find(|seed| Key::new(*seed).public() == *key)
+                .unwrap();
+            self.does(seed, "server_key.set", server_key(self, seed, operator));
         }
     }
 
     pub(crate) fn announce(&mut self) {
-        self.name_operators();
         for (node, seed) in (0..).zip(NODES) {
             self.does(
                 seed,

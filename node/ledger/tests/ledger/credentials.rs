@@ -31,7 +31,7 @@ fn details(address: u8, iban: u8) -> Value {
 }
 
 impl Federation {
-    fn waiting(&self) -> Vec<Credential> {
+    pub(crate) fn waiting(&self) -> Vec<Credential> {
         let all = crate::current_records::all(&self.state, &["credential"], 100).into_iter();
         Vec::from_iter(all.filter_map(|body| match body.event {
             Some(Event::Credential(it)) => Some(it),

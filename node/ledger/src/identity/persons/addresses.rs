@@ -136,10 +136,9 @@ pub(super) fn follow(
         false => credentials::by_role(&site_id, &maker.id, Permission::Resolve),
     };
     // Whoever enrols somebody has nobody to impersonate yet.
-    let is_first = !old.has_mail && present.is_none() && {
-        let member = members::find(scope, id).unwrap_or_default();
-        before.version == 0 || !members::has_signed_in(scope, &member)
-    };
+    let has_signed_in =
+        members::has_signed_in(scope, &members::find(scope, id).unwrap_or_default());
+    let is_first = !old.has_mail && present.is_none() && (before.version == 0 || !has_signed_in);
     let origin = match maker.origin {
         origin if is_own => origin,
         _ if is_first && (is_board || maker.id.is_empty()) => CredentialOrigin::Email,
@@ -149,7 +148,7 @@ pub(super) fn follow(
     if next.has_mail && is_from_staff(&it) {
         it.set_doubt(Doubt::Changed);
     }
-    it.is_sensitive = old.has_mail || is_from_staff(&it);
+    it.is_sensitive = old.has_mail || has_signed_in || is_from_staff(&it);
     (it.site_id, it.member_id) = (site_id, id.clone());
     (it.was_in_club, it.had_role, it.until_ms) = Default::default();
     credentials::record(scope, ADDRESS, id, maker, it);

@@ -7,6 +7,12 @@ use super::*;
 use crate::clubs::rules;
 use crate::sites::{decide, owner};
 
+fn two_operators() -> Federation {
+    let mut all = club();
+    all.give_nodes(OTTO, &["node-2", "node-3"]);
+    all
+}
+
 fn yard(keepers: &[&str]) -> Value {
     json!({"club": merged(rules(), json!({"site_id": "yard", "keepers": keepers, "biller": ""}))})
 }
@@ -29,7 +35,7 @@ fn accept(all: &mut Federation, by: u8, subject: &str) -> String {
 
 #[test]
 fn another_operators_node_becomes_a_custodian_only_when_she_accepts_and_until_she_ends_that() {
-    let mut all = club();
+    let mut all = two_operators();
     all.reach_olga();
     let offer = all.makes(OTTO, "club.set", yard(&["node-0"]));
     assert_eq!(custodians(&all, "yard"), [""; 0]);
@@ -58,7 +64,7 @@ fn another_operators_node_becomes_a_custodian_only_when_she_accepts_and_until_sh
 
 #[test]
 fn own_nodes_need_no_offer_and_a_club_is_not_left_without_one_while_it_waits() {
-    let mut all = club();
+    let mut all = two_operators();
     assert_eq!(all.makes(OTTO, "club.set", yard(&["node-2"])), "yard");
     assert_eq!(
         all.says(OTTO, "club.set", &yard(&["node-0"])),
@@ -66,7 +72,6 @@ fn own_nodes_need_no_offer_and_a_club_is_not_left_without_one_while_it_waits() {
     );
     assert_eq!(all.says(OTTO, "club.set", &yard(&[])), "club.terms");
     all.does(OTTO, "club.set", yard(&["node-0", "node-1", "node-2"]));
-    all.accept_offers();
     assert_eq!(custodians(&all, "yard"), ["node-2", "node-0", "node-1"]);
 }
 
@@ -89,7 +94,7 @@ fn custody_from_before_the_upgrade_stays() {
 
 #[test]
 fn a_handover_ends_the_former_operators_custody() {
-    let mut all = club();
+    let mut all = two_operators();
     decide(&mut all, Kind::Site(owner("hall", "otto")));
     assert_eq!(custodians(&all, "hall"), ["node-2", "node-3"]);
     assert!(query::person(&all.state, &"bob".into()).handover);
@@ -97,7 +102,7 @@ fn a_handover_ends_the_former_operators_custody() {
 
 #[test]
 fn somebody_without_a_club_is_served_by_their_own_operators_nodes() {
-    let mut all = club();
+    let mut all = two_operators();
     let nina = json!({"id": "nina", "key": crate::sign_in::public(PHONE), "status": "Active"});
     all.does(OTTO, "member.set", json!({"member": nina}));
     all.save_details(PHONE, "nina", sealed(&[0, 1, 2, 3]));

@@ -58,6 +58,7 @@ fn only_who_manages_a_club_says_where_card_payments_go_and_only_while_they_do() 
 fn two_clubs_cannot_connect_one_account() {
     let mut all = in_euros();
     let yard = json!({"site_id": "yard", "currency": "EUR", "decimals": 2, "keepers": ["node-2"], "biller": ""});
+    all.prices();
     all.does(OTTO, "club.set", json!({"club": merged(rules(), yard)}));
     assert_eq!(set_cards(&mut all, OPERATOR, "acct_1", true), "");
     let set = json!({"site_id": "yard", "account_id": "acct_1", "node": "node-2", "is_on": true});

@@ -256,7 +256,7 @@ fn a_federation_that_skips_version_2_takes_no_cash_until_it_knows_its_debts() {
 }
 
 #[test]
-fn the_many_api_keys_of_a_former_manager_end_over_several_blocks() {
+fn the_many_api_keys_of_a_former_manager_stop_over_several_blocks() {
     let mut all = two_sites();
     let rooms = Vec::from_iter((0..15).map(|number| format!("room-{number}")));
     let site = |id| json!({"site": {"id": id, "name": "Room", "parent": "hall"}});
@@ -270,13 +270,12 @@ fn the_many_api_keys_of_a_former_manager_end_over_several_blocks() {
         })
     };
     all.does_all(BOB, "api_key.create", (0..50).map(key));
-    let grants = |all: &Federation| all.state.scan(b"grant/api-key/", None, 1000).len();
-    assert_eq!(grants(&all), 800);
     let demotion = json!({"site_id": "hall", "member_id": "bob", "roles": ["member"]});
     all.does_all(OPERATOR, "site.grant", once(demotion));
-    assert!((1..800).contains(&grants(&all)), "{}", grants(&all));
+    assert!((1..800).contains(&all.waiting().len()));
+    assert_eq!(query::api_key_subscriptions(&all.state), []);
     all.catch_up();
-    assert_eq!(grants(&all), 0);
+    assert_eq!(all.waiting().len(), 800);
     assert_eq!(query::api_key_subscriptions(&all.state), []);
     audit::full(&all.state).unwrap();
 }

@@ -80,6 +80,11 @@ fn a_request_for_recovery_ends_even_if_its_key_has_revoked_itself() {
     assert_eq!(query::open_decision(&all.state, &id), None);
 }
 
+fn confirm_address(all: &mut Federation, id: &str) {
+    let review = json!({"site_id": "south", "ids": [format!("address/{id}")]});
+    all.does(MALLORY, "credential.review", review);
+}
+
 #[test]
 fn staff_do_not_stay_in_through_an_address_that_their_key_has_entered() {
     for is_confirmed in [false, true] {
@@ -89,11 +94,10 @@ fn staff_do_not_stay_in_through_an_address_that_their_key_has_entered() {
         let details = json!({"member_id": "nora", "details": sealed(&[0])});
         all.does(TABLET, "person.set", details.clone());
         assert_eq!(sign_in(&mut all, DELTA, "nora", PHONE), "");
-        all.does(
-            if is_confirmed { MALLORY } else { PHONE },
-            "person.set",
-            details,
-        );
+        match is_confirmed {
+            true => confirm_address(&mut all, "nora"),
+            false => assert_eq!(all.says(PHONE, "person.set", &details), "key.everyday"),
+        }
         dismiss(&mut all);
         assert!(!works(&mut all, PHONE));
         assert_eq!(
@@ -116,12 +120,11 @@ fn save_address(all: &mut Federation, by: u8, action: &str, address: u8) {
 #[test]
 fn an_address_that_staff_have_changed_signs_in_only_while_they_have_their_role() {
     // Who saves which address after Pupa's own, and whether it outlasts the cashier's dismissal.
-    let cases: [(&[(u8, u8)], bool); 7] = [
+    let cases: [(&[(u8, u8)], bool); 6] = [
         (&[(CASHIER, 1)], true),
         (&[(CASHIER, 2)], false),
         (&[(CASHIER, 2), (CASHIER, 2)], false),
         (&[(CASHIER, 2), (MALLORY, 2)], false),
-        (&[(CASHIER, 2), (PHONE, 3)], false),
         (&[(CASHIER, 2), (MALLORY, 3)], true),
         (&[(CASHIER, 2), (PUPA, 2)], true),
     ];
@@ -135,7 +138,7 @@ fn an_address_that_staff_have_changed_signs_in_only_while_they_have_their_role()
             for (by, address) in &saves[1..] {
                 save_address(&mut all, *by, "person.set", *address);
             }
-            assert!(works(&mut all, PHONE));
+            assert_eq!(works(&mut all, PHONE), saves.last().unwrap().1 != 3);
             dismiss(&mut all);
             assert_eq!(works(&mut all, PHONE), saves[0].1 == 1, "{saves:?}");
             let rule = if is_kept { "" } else { "sign_in.unconfirmed" };
@@ -146,17 +149,17 @@ fn an_address_that_staff_have_changed_signs_in_only_while_they_have_their_role()
 }
 
 #[test]
-fn whoever_saves_an_unconfirmed_address_vouches_for_it_from_then_on() {
+fn whoever_confirms_an_address_vouches_for_it_from_then_on() {
     let mut all = clubs();
-    for key in [PHONE, TABLET] {
-        appoint(&mut all, "treasurer");
-        all.accept_offers();
-        save_address(&mut all, CASHIER, "person.set", 2);
-        assert!(!all.file("pupa").view.unwrap().is_mail_unconfirmed);
-        assert_eq!(sign_in(&mut all, DELTA, "pupa", key), "");
-        dismiss(&mut all);
-        assert!(all.file("pupa").view.unwrap().is_mail_unconfirmed && !works(&mut all, key));
-    }
+    appoint(&mut all, "treasurer");
+    save_address(&mut all, CASHIER, "person.set", 2);
+    dismiss(&mut all);
+    assert!(all.file("pupa").view.unwrap().is_mail_unconfirmed);
+    confirm_address(&mut all, "pupa");
+    assert!(!all.file("pupa").view.unwrap().is_mail_unconfirmed);
+    assert_eq!(sign_in(&mut all, DELTA, "pupa", PHONE), "");
+    hand_over(&mut all);
+    assert_eq!(all.waiting()[0].by_id, "mallory");
 }
 
 #[test]
