@@ -26,11 +26,13 @@ pub const FOB: &str = "fob";
 pub const FOB_ELSEWHERE: &str = "fob-elsewhere";
 /// An invitation, by its id.
 pub const INVITATION: &str = "invitation";
+/// An offer, by member, site and subject.
+pub const OFFER: &str = "offer";
 /// The right to publish an add-on's releases, by site and id.
 pub const PUBLISHER: &str = "publisher";
 /// A request for recovery that an everyday key has made, by the decision's id.
 pub const RECOVERY: &str = "recovery";
-/// A member's admin roles at a site, by site and member.
+/// A member's admin role at a site, by site, member and role.
 pub const ROLE: &str = "role";
 /// A webhook or chat, by site and id.
 pub const WEBHOOK: &str = "webhook";
@@ -43,6 +45,12 @@ impl Credential {
     #[must_use]
     pub fn name(&self) -> String {
         format!("{}/{}", self.kind, self.id)
+    }
+
+    /// The keys that have made or changed it, as far as they are known.
+    pub fn keys(&self) -> impl Iterator<Item = &[u8]> {
+        let all = std::iter::once(&self.key).chain(&self.later_keys);
+        all.map(Vec::as_slice).filter(|key| !key.is_empty())
     }
 }
 

@@ -127,7 +127,8 @@ impl Person {
     #[must_use]
     pub fn gets(&self, kind: MailKind) -> bool {
         self.has_mail()
-            && !self.bounced
+            // An impostor could claim that an address has bounced.
+            && (!self.bounced || kind == MailKind::Security)
             && !self.is_mail_stopped
             && (kind.is_essential() || !self.only_essential)
     }

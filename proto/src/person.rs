@@ -36,8 +36,8 @@ impl Club {
 }
 
 impl SealedDetails {
-    /// The `iban_digest` of details that have no IBAN.
-    pub const NO_IBAN: &[u8] = &[0];
+    /// The digest of an IBAN or a guardian's address that is not there.
+    pub const ABSENT: &[u8] = &[0];
 }
 
 impl PersonalDetails {
@@ -164,6 +164,12 @@ impl PersonalDetails {
     pub fn replacing(self, before: &Self, now_ms: u64) -> Self {
         let mut now = self.tidied();
         now.remember_address(before, now_ms);
+        // Vaults take such an address for a copy of the guardian's, which an adult would not get email at.
+        if now.mail.eq_ignore_ascii_case(&now.guardian_mail)
+            && !now.is_minor(crate::calendar::Zone::default().day(now_ms))
+        {
+            now.guardian_mail.clear();
+        }
         if now.iban != before.iban && now.mandate_signed_on == before.mandate_signed_on {
             now.mandate_signed_on.clear();
             if now.mandate_id == before.mandate_id {

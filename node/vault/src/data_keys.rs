@@ -110,6 +110,9 @@ fn checked(member_id: &str, details: &SealedDetails, key: &Key) -> Option<Person
         opened.mail.clear();
         opened.guardian_mail.clear();
     }
+    if differs(&details.guardian_digest, sealed::guardian_digest(&opened)) {
+        opened.guardian_mail.clear();
+    }
     if differs(&details.iban_digest, sealed::iban_digest(&opened)) {
         opened.iban.clear();
     }
@@ -318,6 +321,11 @@ impl Unsealed {
         let (mut shares, mut erased, mut contacts) = (Vec::new(), Vec::new(), Vec::new());
         for (person, lacking) in &custody.persons {
             let (id, version) = (&person.member_id, person.version);
+            let share = |version, wrap| SharedKey {
+                member_id: id.clone(),
+                version,
+                wrap,
+            };
             next.members.remove(id);
             next.club_keys.remove(id);
             next.earlier_keys.remove(id);
@@ -329,16 +337,12 @@ impl Unsealed {
             {
                 next.keep_older_keys(before, person, &details);
                 contacts.push((id, details));
-                let wraps = lacking
-                    .iter()
-                    .filter(|_| is_given)
-                    .filter_map(|custodian| sealed::wrap(&key, custodian));
-                let wraps = wraps.map(Some).chain(person.handover.then_some(None));
-                shares.extend(wraps.map(|wrap| SharedKey {
-                    member_id: id.clone(),
-                    version,
-                    wrap,
-                }));
+                let versions = before.earlier(person).map(|(key, it)| (it.version, key));
+                for (version, key) in versions.chain([(version, key)]).filter(|_| is_given) {
+                    let wraps = lacking.iter().filter_map(|to| sealed::wrap(&key, to));
+                    shares.extend(wraps.map(|wrap| share(version, Some(wrap))));
+                }
+                shares.extend(person.handover.then(|| share(version, None)));
                 next.members
                     .insert(id.clone(), (node, hex::encode(key).into()));
             }

@@ -53,7 +53,7 @@ impl Handlers {
 
     /// The route, which a router can have only once it says whose credentials it accepts.
     pub(crate) fn accepting(self, origins: Origins) -> MethodRouter<State> {
-        (self.0).route_layer(from_fn(move |request, next| {
+        (self.0).layer(from_fn(move |request, next| {
             origins::check(origins, request, next)
         }))
     }

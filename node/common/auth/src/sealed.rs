@@ -70,6 +70,7 @@ pub fn seal(
         has_mail: !details.own_or_guardians_mail().is_empty(),
         mail_digest: mail_digest(&details),
         iban_digest: iban_digest(&details),
+        guardian_digest: guardian_digest(&details),
     })
 }
 
@@ -87,9 +88,19 @@ pub fn mail_digest(details: &PersonalDetails) -> Vec<u8> {
 /// The same for the IBAN.
 #[must_use]
 pub fn iban_digest(details: &PersonalDetails) -> Vec<u8> {
-    match details.iban.is_empty() {
-        true => SealedDetails::NO_IBAN.to_vec(),
-        false => digest(details, &details.iban),
+    optional_digest(details, &details.iban)
+}
+
+/// The same for the guardian's email address.
+#[must_use]
+pub fn guardian_digest(details: &PersonalDetails) -> Vec<u8> {
+    optional_digest(details, &details.guardian_mail.to_lowercase())
+}
+
+fn optional_digest(details: &PersonalDetails, text: &str) -> Vec<u8> {
+    match text {
+        "" => SealedDetails::ABSENT.to_vec(),
+        text => digest(details, text),
     }
 }
 

@@ -47,7 +47,7 @@ pub struct Terms {
     pub node: Option<String>,
     /// The host at which that node gave its name. May be empty.
     pub host: String,
-    /// The pages' script has made it, in the browser of a person who is at the device.
+    /// It was made for the browser of a person who is at the device, and not for a program.
     pub browser: bool,
 }
 

@@ -23,7 +23,9 @@ use crate::identity::{club_records, nodes, offers, responsibility};
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "custody",
+    tables: &[custodians::SETTLING_TABLES],
     actions: actions![CustodyEnd],
+    deadlines: &[&custodians::SETTLING],
     ..Feature::NONE
 };
 
@@ -115,25 +117,40 @@ pub(super) fn save(scope: &mut Scope<'_>, club: &Club) {
     follow(scope, club);
 }
 
-/// Replaces the former operator's nodes in the clubs of a site that is handed over. The only node of a
-/// federation stays, since the club could choose no other.
+pub(super) fn tell_board(scope: &mut Scope<'_>, topic: &'static str, site_id: &SiteId, node: &str) {
+    let announcement = Announcement {
+        topic,
+        id: node,
+        site_id,
+        to: Recipients::Board,
+        per_day: EMAILS_MAX,
+    };
+    announcement.send(scope);
+}
+
+/// Leaves only the new operator's nodes in the clubs of a site that is handed over, because the former
+/// one's could name anybody as their operator. If the new one has none, those of third parties stay. So
+/// does the only node of a federation, since the club could choose no other.
 pub(crate) fn hand_over(scope: &mut Scope<'_>, site_id: &SiteId, from: &MemberId, to: &MemberId) {
     if from == to || nodes::names(scope).len() == 1 {
         return;
     }
     let consent = Consent::of(&scope.view());
-    let former = consent.nodes_of(from);
+    let (former, own) = (consent.nodes_of(from), consent.nodes_of(to));
+    let stays = |node: &String| own.contains(node) || (own.is_empty() && !former.contains(node));
     for site in sites::subtree(scope, site_id) {
         if let Some(mut club) = club_records::find(scope, &site.id)
-            && club.keepers.iter().any(|it| former.contains(it))
+            && !club.keepers.iter().all(stays)
         {
-            club.keepers.retain(|it| !former.contains(it));
+            if former.contains(&club.biller)
+                || (club.keepers.contains(&club.biller) && !stays(&club.biller))
+            {
+                club.biller.clear();
+            }
+            club.keepers.retain(stays);
             if club.keepers.is_empty() {
                 club.keepers
-                    .extend(consent.nodes_of(to).into_iter().take(CUSTODIANS_MAX));
-            }
-            if former.contains(&club.biller) {
-                club.biller.clear();
+                    .extend(own.iter().take(CUSTODIANS_MAX).cloned());
             }
             save(scope, &club);
         }
@@ -161,14 +178,7 @@ impl Action for CustodyEnd {
     fn execute(self, mut club: Club, scope: &mut Scope<'_>, _: &Caller) -> String {
         club.keepers.retain(|it| *it != self.node);
         save(scope, &club);
-        let announcement = Announcement {
-            topic: "custody-ended",
-            id: &self.node,
-            site_id: &self.site_id,
-            to: Recipients::Board,
-            per_day: EMAILS_MAX,
-        };
-        announcement.send(scope);
+        tell_board(scope, "custody-ended", &self.site_id, &self.node);
         self.site_id.into()
     }
 }

@@ -65,7 +65,9 @@ fn save(scope: &mut Scope<'_>, member_id: &MemberId, freeze: Option<SpendingFree
 /// Freezes all keys of the signer but the one that has signed, and cancels what they have asked for.
 pub(crate) fn begin(scope: &mut Scope<'_>, caller: &Caller) {
     let member = caller.signing_member();
-    let mut freeze = limits::freeze(&scope.view(), &member.id).unwrap_or(SpendingFreeze {
+    let before = limits::freeze(&scope.view(), &member.id);
+    let may_revoke = caller.limits.is_none() && !before.iter().any(|it| it.stops(&caller.key));
+    let mut freeze = before.unwrap_or(SpendingFreeze {
         since_ms: scope.time_ms(),
         ..SpendingFreeze::default()
     });
@@ -80,7 +82,7 @@ pub(crate) fn begin(scope: &mut Scope<'_>, caller: &Caller) {
     freeze.ends_ms = 0;
     save(scope, &member.id, Some(freeze));
     requests::cancel(scope, &member.id);
-    if caller.limits.is_none() {
+    if may_revoke {
         devices::suspect_former_keys(scope, member, &caller.key);
     }
     fobs::authority::device_lost(scope, &member.id);

@@ -52,7 +52,7 @@ static BY_PROVIDER_ID: Index = Index {
     table: card_accounts::ACCOUNTS,
     groups: |key, value| {
         let it: CardAccount = tables::decode(key, value);
-        Vec::from_iter((!it.node.is_empty()).then_some(it.account_id))
+        Vec::from_iter((it.is_on || !it.node.is_empty()).then_some(it.account_id))
     },
 };
 
@@ -183,11 +183,17 @@ pub(super) fn require_cards(
         return Ok(());
     }
     rights::require_permission(view.state, caller, &set.site_id, Permission::Manage)?;
-    // Each club would book the other's payments.
+    // Each club would book the other's payments. The ledger cannot check an id, so another operator's
+    // claim to it does not count against the club that has had it before.
+    let is_returning = card_accounts::find(view.state, &set.site_id)
+        .is_some_and(|it| it.account_id == set.account_id);
+    let operator = |site_id| responsibility::for_site(view.state, site_id);
     let users: Vec<CardAccount> = BY_PROVIDER_ID.first(view.state, &set.account_id, 2);
-    ensure(users.iter().all(|it| it.site_id == set.site_id), || {
-        exists(reason!("card.taken"))
-    })
+    let mut others = users.iter().filter(|it| it.site_id != set.site_id);
+    ensure(
+        others.all(|it| is_returning && operator(&it.site_id) != operator(&set.site_id)),
+        || exists(reason!("card.taken")),
+    )
 }
 
 /// Call it before saving the account.

@@ -27,12 +27,14 @@ use crate::core::refuse::{ensure, unauth};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::persons::addresses;
-use crate::identity::{invitations, sites};
+use crate::identity::{invitations, offers, sites};
 
 pub(crate) use rule::{about, counts, has_key_ended, would_count};
 
 /// By kind and id.
 const RECORDS: &[u8] = b"grant/";
+
+const LATER_KEYS_MAX: usize = 8;
 
 /// The kinds that protocol version 3 has records of.
 const IN_VERSION_3: [&str; 7] = [
@@ -63,6 +65,7 @@ pub(crate) static FEATURE: Feature = Feature {
         &devices::ADDED,
         &devices::FIRST,
         &invitations::authority::KIND,
+        &offers::KIND,
         &sites::offices::KIND,
     ],
     ..Feature::NONE
@@ -112,7 +115,7 @@ impl Maker {
         )
     }
 
-    /// A member whose key is not known, such as the maker of an offer.
+    /// A member whose key is not known, because protocol version 3 did not record it.
     pub(crate) fn named(id: &MemberId) -> Self {
         Self {
             id: id.clone(),
@@ -201,6 +204,30 @@ pub(crate) fn record(
     }
     (it.kind, it.id) = (kind.to_owned(), id.to_owned());
     save(scope, &it);
+}
+
+/// Notes that a key has changed a credential, which keeps its maker and its place on the club's list.
+/// It may get another `id`.
+pub(crate) fn amend(scope: &mut Scope<'_>, mut it: Credential, id: &str, maker: &Maker) {
+    forget(scope, &it.kind, &it.id);
+    // The first keys stay, so that nobody can push out the one that counts.
+    if it.later_keys.len() < LATER_KEYS_MAX && !it.keys().any(|key| key == maker.key) {
+        it.later_keys.push(maker.key.clone());
+    }
+    it.id = id.to_owned();
+    save(scope, &it);
+    waiting::set_reminder(scope, &it);
+}
+
+/// Ends the credentials of one kind that are about a member.
+pub(crate) fn end_all(scope: &mut Scope<'_>, kind: &str, member_id: &MemberId) {
+    let prefix = reviews::BY_SUBJECT.prefix(&format!("member/{member_id}"));
+    for (entry, _) in scope.scan(&text(&prefix, &format!("{kind}/")), None, usize::MAX) {
+        let found = find_named(scope, &String::from_utf8_lossy(&entry[prefix.len()..]));
+        if let Some(it) = found.filter(|it| it.member_id == *member_id) {
+            end(scope, &it);
+        }
+    }
 }
 
 /// Records one whose maker is not known, unless it has a record. It ends at once if its reason has gone.

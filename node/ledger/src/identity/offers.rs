@@ -7,6 +7,9 @@
 mod decline;
 
 use dctrl_proto::consent::Pending;
+use dctrl_proto::credential::OFFER;
+use dctrl_proto::protocol_version::Change;
+use dctrl_proto::v1::Credential;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{MachineId, MemberId, Offer, Refusal, SiteId};
 use ring::digest::{SHA256, digest};
@@ -14,6 +17,7 @@ use ring::digest::{SHA256, digest};
 use crate::StateRead;
 use crate::core::audience::{Audience, Whose};
 use crate::core::caller::Caller;
+use crate::core::credential::Kind;
 use crate::core::deadlines::Queue;
 use crate::core::feature::Feature;
 use crate::core::keys::text;
@@ -22,6 +26,7 @@ use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::{ensure, exhausted, not_found};
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
+use crate::identity::credentials::{self, Maker};
 use crate::identity::{responsibility, sites};
 
 /// By member, site and subject. A new offer replaces an older one with the same key.
@@ -58,12 +63,29 @@ pub(crate) static FEATURE: Feature = Feature {
 static EXPIRY: Queue = Queue {
     table: DEADLINES,
     times: Some(DUE),
-    fire: |scope, row| {
-        if let Some(offer) = tables::read(scope, &text(OFFERS, row)) {
-            end(scope, &offer);
-        }
-    },
+    fire: end_row,
 };
+
+/// An offer ends with the device on which it was made.
+pub(crate) static KIND: Kind = Kind {
+    name: OFFER,
+    end: |scope, it| end_row(scope, &it.id),
+    ..Kind::DEFAULT
+};
+
+fn end_row(scope: &mut Scope<'_>, row: &str) {
+    if let Some(offer) = tables::read(scope, &text(OFFERS, row)) {
+        end(scope, &offer);
+    }
+}
+
+/// Who stands behind an offer, and behind what it gives.
+pub(crate) fn maker(offer: &Offer) -> Maker {
+    Maker {
+        key: offer.key.clone(),
+        ..Maker::named(&offer.offered_by)
+    }
+}
 
 fn record(mut offer: Offer) -> RecordEvent {
     if let Some(membership) = &mut offer.membership {
@@ -118,6 +140,10 @@ pub(crate) fn prepare(view: &View<'_>, caller: &Caller, offer: Offer) -> Result<
         id: id(caller, &offer),
         offered_by: caller.member_id()?.clone(),
         expires_at_ms: view.time_ms + VALID_MS,
+        key: match view.has(Change::Credentials) {
+            true => caller.key.to_vec(),
+            false => Vec::new(),
+        },
         ..offer
     };
     let operator_of = |one: &Offer| {
@@ -144,6 +170,7 @@ pub(crate) fn save(scope: &mut Scope<'_>, offer: Offer) -> String {
         end(scope, &before);
     }
     scope.put(text(OFFERS, &row), &offer);
+    credentials::record(scope, OFFER, &row, &maker(&offer), Credential::default());
     EXPIRY.set(scope, &row, Some(offer.expires_at_ms));
     scope.emit_record(record(offer));
     subject
@@ -155,6 +182,7 @@ pub(crate) fn end(scope: &mut Scope<'_>, like: &Offer) {
     if let Some(offer) = tables::read(scope, &text(OFFERS, &row)) {
         scope.delete(text(OFFERS, &row));
         EXPIRY.set(scope, &row, None);
+        credentials::forget(scope, OFFER, &row);
         scope.emit_record(record(Offer {
             ended: true,
             ..offer

@@ -5,6 +5,7 @@
 mod addresses;
 mod custody;
 mod devices;
+mod laundering;
 mod origins;
 mod payments;
 
@@ -25,8 +26,7 @@ const TABLET: u8 = 71;
 
 /// Details whose email address and IBAN have these numbers.
 fn details(address: u8, iban: u8) -> Value {
-    let digests =
-        json!({"mail_digest": hex::encode([address; 32]), "iban_digest": hex::encode([iban; 32])});
+    let digests = json!({"mail_digest": hex::encode([address; 32]), "iban_digest": hex::encode([iban; 32]), "guardian_digest": "00"});
     merged(sealed(&[0, 1]), digests)
 }
 
@@ -215,7 +215,17 @@ fn roles_and_first_keys_are_listed_and_go_on_until_the_club_ends_them() {
     all.dismiss_alice();
     assert_eq!(all.to_review(), [of("first-key", false), of("role", false)]);
 
-    assert_eq!(all.review(OPERATOR, "role", true), "");
+    assert_eq!(
+        all.review(OPERATOR, "first-key", true),
+        "credential.first_key"
+    );
+    // Ending all of them ends those that can be ended.
+    let ids = Vec::from_iter(all.waiting().iter().map(Credential::name));
+    all.does(
+        OPERATOR,
+        "credential.review",
+        json!({"site_id": "hall", "ids": ids, "end": true}),
+    );
     assert_eq!(
         query::caller(&all.state, &key.public()).unwrap().sites[0].roles,
         ["member"]

@@ -146,7 +146,7 @@ impl SignIn<'_> {
         account.sessions.insert(id.clone(), session);
         self.begun.challenges.remove(&ticket.name());
         self.record(&mut account, &format!("signed in with {device}"))?;
-        Ok(self.tokens(&account, &id))
+        Ok(self.tokens(&account, &id, false))
     }
 
     /// Exchanges a refresh token for new tokens.
@@ -169,7 +169,7 @@ impl SignIn<'_> {
             (session.turn, session.shown, session.refreshed) = (session.turn + 1, turn, self.now);
             self.keep(&account, "refresh")?;
         }
-        Ok(self.tokens(&account, &id))
+        Ok(self.tokens(&account, &id, is_browser))
     }
 
     /// Ends a session.
@@ -306,10 +306,11 @@ impl SignIn<'_> {
         self.order(account, &TokenRevoke { id: id.to_owned() });
     }
 
-    fn tokens(&self, account: &Account, id: &str) -> Tokens {
+    fn tokens(&self, account: &Account, id: &str, browser: bool) -> Tokens {
         let session = &account.sessions[id];
         let terms = Terms {
             session: id.to_owned(),
+            browser,
             ..Terms::fresh()
         };
         let now = UNIX_EPOCH + Duration::from_secs(self.now);

@@ -32,7 +32,7 @@ const KINDS: [MailKind; 6] = [
 ];
 
 register! {
-    member(PATH, ANY, get(page).post(preview)).help("club/email")
+    member(PATH, OWN, get(page).post(preview)).help("club/email")
         .menu(Group::People, 20, || t!("menu-email"),
             |it| it.club().is_some() && it.can(Permission::People));
 }

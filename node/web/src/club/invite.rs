@@ -25,9 +25,10 @@ register! { member("/desk/do/invite", ANY, composed(send)); }
 pub(super) fn can_be_invited(one: &Person) -> bool {
     one.status().runs()
         && !one.view.has_key
-        && !one.email().is_empty()
+        // A guardian would keep the full rights that an invitation gives.
+        && one.view.details.iter().any(|it| !it.mail.is_empty())
         && !one.view.is_mail_unconfirmed
-        && !one.view.is_mail_from_staff
+        && !one.view.is_mail_in_doubt
 }
 
 /// The form that invites these people, or everybody who can be invited if there are none.

@@ -25,9 +25,9 @@ register! {
         .under("/desk/settings")
         .setting(60, || t!("moving-move-club"), || t!("settings-take-everything-along-to"),
             |it| it.can(Permission::Manage) && it.club().is_some());
-    member("/desk/export", ANY, get(export));
+    member("/desk/export", OWN, get(export));
     member("/desk/move/{upload}", ANY, get(review));
-    member("/desk/do/move", ANY, composed(run));
+    member("/desk/do/move", OWN, composed(run));
 }
 
 async fn page(admin: Admin) -> Result<Response, ErrorPage> {

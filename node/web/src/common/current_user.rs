@@ -92,7 +92,7 @@ impl FromRequestParts<Arc<AppState>> for Visitor {
             let text = dctrl_proto::bearer::token(&credentials).unwrap_or_default();
             let owner = token::owner(text, app.site.cluster(), clock::now())?;
             let refresh = parts.extensions.get::<Session>().cloned();
-            let is_at_device = owner.terms.browser || refresh.is_some();
+            let is_at_device = owner.terms.browser;
             let session = refresh.as_ref().map(|_| owner.terms.session);
             return Ok(
                 match CurrentUser::find(app, parts, owner.key, credentials).await? {

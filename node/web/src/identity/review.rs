@@ -176,11 +176,7 @@ async fn review_group(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal>
     if seen(&group) != posted.text("seen") {
         return Err(changed_meanwhile());
     }
-    let (mut plan, end, count) = (
-        Plan::default(),
-        !posted.text("ending").is_empty(),
-        group.len(),
-    );
+    let (mut plan, end) = (Plan::default(), !posted.text("ending").is_empty());
     for some in group.chunks(REVIEWED_MAX) {
         plan.add(&CredentialReview {
             site_id: admin.site_id.clone(),
@@ -188,8 +184,5 @@ async fn review_group(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal>
             end,
         });
     }
-    Ok(plan.saying(match end {
-        true => t!("review-ended", count = count),
-        false => t!("review-confirmed", count = count),
-    }))
+    Ok(plan.saying(t!("review-done")))
 }

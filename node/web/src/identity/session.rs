@@ -148,7 +148,8 @@ pub(crate) async fn authenticate(
         return next.run(request).await;
     };
     let lasts = |presented: &Secret| {
-        token::owner(presented.expose(), site.cluster(), clock::now() + LEFT_MIN).is_ok()
+        token::owner(presented.expose(), site.cluster(), clock::now() + LEFT_MIN)
+            .is_ok_and(|it| it.terms.browser)
     };
     if let Some(token) = jar.get(headers, TOKEN).filter(lasts) {
         return next.run(with_token(request, &token, refresh)).await;

@@ -135,6 +135,8 @@ impl Cards {
             }
             KeyKind::Live | KeyKind::Test => {}
         }
+        let is_open = (self.vault).ask(|kept, _| kept.vault.unsealed().map(drop));
+        is_open.await?;
         let (stripe, explain) = (self.with_key(club, &key), |why: ProviderError| {
             refusal(&why.into())
         });

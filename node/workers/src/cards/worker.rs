@@ -54,10 +54,14 @@ impl Worker for CardWorker {
                 waits.push(self.attend(context, club, &mut polled).await);
                 self.polled.insert(site_id, polled);
             }
-            for site_id in before.keys() {
-                context.health().clear(&alert(site_id));
-                self.cards.clubs().remove(site_id);
-                self.cards.forget(site_id, None).await?;
+            for (site_id, polled) in before {
+                context.health().clear(&alert(&site_id));
+                self.cards.clubs().remove(&site_id);
+                // A sealed vault deletes the key once it is open.
+                if self.cards.forget(&site_id, None).await.is_err() {
+                    self.polled.insert(site_id, polled);
+                    waits.push(POLL);
+                }
             }
             Ok(waits.into_iter().min().map_or(Next::Idle, Next::After))
         })

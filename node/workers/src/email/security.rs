@@ -23,7 +23,9 @@ pub(super) fn told(matter: &EmailContext, name: Option<String>) -> (String, Stri
     let path = match topic {
         _ if mail.former_version > 0 => "/me/details".to_owned(),
         "custody-offered" => "/desk/custody".to_owned(),
-        "custody-ended" | BANK_ACCOUNT => format!("/desk/settings?site={site_id}"),
+        "custody-accepted" | "custody-ended" | BANK_ACCOUNT => {
+            format!("/desk/settings?site={site_id}")
+        }
         CARD_ACCOUNT => format!("/desk/cards?site={site_id}"),
         "review" | "reminder" | "stopped" => format!("/desk/review?site={site_id}"),
         _ => format!("/desk/members/{id}?site={site_id}"),

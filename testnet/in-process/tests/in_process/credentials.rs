@@ -7,12 +7,17 @@ use crate::club::start_club;
 use crate::everyday;
 
 /// Routes at which the node itself acts for the club or the server. This repeats their declarations on purpose.
-const OWN_DEVICE: [&str; 10] = [
+const OWN_DEVICE: [&str; 15] = [
     "/desk/do/add-chat",
     "/desk/do/card-webhook",
     "/desk/do/change-chat",
+    "/desk/do/connect-cards",
+    "/desk/do/disconnect-cards",
+    "/desk/do/move",
     "/desk/do/remove-chat",
     "/desk/do/sso-keys",
+    "/desk/email",
+    "/desk/export",
     "/desk/federation/invite",
     "/desk/federation/servers",
     "/desk/lightning/{what}",
@@ -77,6 +82,19 @@ fn each_route_accepts_exactly_the_origins_that_it_should() {
             "{path} with an own, an email, a staff and a program's key, and with a token"
         );
     }
+}
+
+#[test]
+fn a_token_is_no_device_when_it_comes_as_a_cookie() {
+    let federation = start_club();
+    let token = federation.operator().json("key token");
+    let token = token["token"].as_str().unwrap();
+    let cookies = format!("dctrl-token={token}; dctrl-refresh=x");
+    let client = federation
+        .browser()
+        .client()
+        .with_header("cookie", &cookies);
+    assert_ne!(client.get("/desk/export?site=alpha").status, 200);
 }
 
 #[test]
@@ -180,6 +198,10 @@ fn a_guardians_address_signs_in_only_until_the_child_is_18() {
             .submit("Email me a link", &[("Email address", "gus@example.org")]);
         browser
     };
+    let mut admin = federation.operator().browser();
+    admin
+        .open("/desk/members/kim")
+        .assert_lacks("/desk/do/invite");
     let mut browser = ask(&federation);
     let email = federation
         .mailbox()

@@ -21,7 +21,7 @@ review-cause-device = Angelegt auf einem verlorenen Gerät von { $name }
 review-cause-custody = Angelegt von { $name } über einen früheren Datenverwahrer
 review-cause-unknown = Angelegt mit einer inzwischen beendeten Rolle
 review-has-stopped = Das ist angehalten, weil die Rolle oder das Gerät weg ist, womit es angelegt wurde.
-review-address-waits = Diese E-Mail-Adresse wurde geändert. Bis sie bestätigt ist, bekommt sie keine Einladung und keinen Zugang zu Anwendungen.
+review-address-waits = Bis diese E-Mail-Adresse bestätigt ist, gibt sie weniger Rechte und bekommt keine Einladung.
 review-what = Was
 review-made = Angelegt
 review-stopped = Angehalten
@@ -35,8 +35,7 @@ review-end-all = Alle { $count } beenden
 review-confirm-note = Sie funktionieren weiter oder wieder, und von jetzt an stehst du dafür ein.
 review-end-note = Alle { $count } enden endgültig. Mitglieder brauchen neue Transponder und Adressen, und Konten müssen neu eingetragen werden.
 review-show-all = Alle { $count } zeigen
-review-confirmed = { $count } bestätigt.
-review-ended = { $count } beendet.
+review-done = Erledigt. Was noch auf der Liste steht, muss einzeln oder von jemand anderem geprüft werden.
 action-credential-review = Zugänge bestätigen oder beenden
     .done = Gespeichert.
 data-section-credential = Zugänge, die der Verein noch prüfen muss
@@ -56,7 +55,7 @@ credential-first-key = Erster Schlüssel von { $name }
 credential-fob = Transponder von { $name }
     .end = Der Transponder wird gesperrt.
 credential-role = { $name } als { $label }
-    .end = Die Verwaltungsrollen hier enden, und was damit angelegt wurde, kommt ebenfalls auf diese Liste.
+    .end = Diese Rolle endet, und was damit angelegt wurde, kommt ebenfalls auf diese Liste.
 credential-webhook = Webhook oder Chat { $label }
     .end = Er wird entfernt.
 
@@ -104,6 +103,18 @@ security-email-own-address-and-iban =
 
     Wenn du nicht darum gebeten hast, sag sofort dem Vorstand Bescheid.
     .subject = deine E-Mail-Adresse und IBAN wurden geändert
+security-email-own-guardian =
+    am { $time } wurde in deinen Daten die E-Mail-Adresse der erziehungsberechtigten Person geändert. Rechnungen für Minderjährige gehen dorthin.
+
+    Wenn du nicht darum gebeten hast, sag sofort dem Vorstand Bescheid.
+    .subject = deine erziehungsberechtigte Person wurde geändert
+security-email-own-saved =
+    am { $time } hat der Verein deine Daten gespeichert.
+
+    Bitte prüfe auf der unten verlinkten Seite die IBAN und, falls es eine gibt, die erziehungsberechtigte Person. Sag dem Vorstand Bescheid, wenn etwas falsch ist.
+    .subject = bitte prüfe deine Daten
+security-email-guardian = am { $time } wurde die E-Mail-Adresse der erziehungsberechtigten Person von { $name } geändert. Auf der Seite des Mitglieds steht, wer das war.
+    .subject = die erziehungsberechtigte Person eines Mitglieds wurde geändert
 security-email-address = am { $time } wurde die E-Mail-Adresse von { $name } geändert. Auf der Seite des Mitglieds steht, wer das war.
     .subject = die E-Mail-Adresse eines Mitglieds wurde geändert
 security-email-iban = am { $time } wurde die IBAN von { $name } geändert. Auf der Seite des Mitglieds steht, wer das war.
@@ -122,6 +133,8 @@ security-email-stopped = die von { $name } angelegten Adressen, Transponder, Sch
     .subject = Zugänge wurden angehalten
 security-email-custody-offered = der Verein bei { $name } bittet deinen Server, die persönlichen Daten seiner Mitglieder zu verwahren und seine E-Mails zu verschicken. Ohne deine Zusage passiert nichts.
     .subject = ein Verein fragt nach deinem Server
+security-email-custody-accepted = der Knoten { $name } ist jetzt Datenverwahrer des Vereins. Wer ihn betreibt, kann die persönlichen Daten der Mitglieder lesen. Wenn der Vorstand das nicht wollte, ändere es auf der unten verlinkten Seite.
+    .subject = der Verein hat einen neuen Datenverwahrer
 security-email-custody-ended = wer { $name } betreibt, hat die Arbeit als Datenverwahrer des Vereins beendet. Prüfe auf der unten verlinkten Seite, ob der Verein einen anderen hat.
     .subject = ein Datenverwahrer hat aufgehört
 
@@ -131,6 +144,7 @@ refusal-card-taken = Ein anderer Verein nimmt Karten über dieses Stripe-Konto a
 refusal-credential-count = Das sind zu viele auf einmal.
 refusal-credential-first-key = Die Schlüssel dieses Mitglieds lassen sich hier nicht beenden, weil es Geld, ein Amt oder anderswo seinen Verein hat. Bitte die Betreiber, sie zu ersetzen.
 refusal-credential-own = Du hast diese Adresse selbst geändert. Bestätigen muss sie jemand anderes aus dem Vorstand, oder das Mitglied auf einem Gerät mit vollen Rechten.
+refusal-credential-own-role = Erst muss jemand anderes aus dem Vorstand deine Rolle bestätigen.
 refusal-custody-last = Wer den neuen Knoten betreibt, muss erst zusagen, und bis dahin hätte der Verein keinen Datenverwahrer. Füge ihn jetzt hinzu und entferne die anderen danach.
 refusal-custody-node = Das kann nur, wer diesen Knoten betreibt.
 refusal-custody-none = Dieser Knoten ist kein Datenverwahrer des Vereins.

@@ -21,7 +21,7 @@ review-cause-device = Made on a lost device of { $name }
 review-cause-custody = Made by { $name } through a former data custodian
 review-cause-unknown = Made by somebody who no longer has that role
 review-has-stopped = This has stopped, because whoever made it has lost their role or their device.
-review-address-waits = This email address was changed, and gives no invitation and no access to applications until it is confirmed.
+review-address-waits = This email address gives fewer rights, and no invitation, until it is confirmed.
 review-what = What
 review-made = Made
 review-stopped = Stopped
@@ -35,8 +35,7 @@ review-end-all = End all { $count }
 review-confirm-note = They go on working, or start again, and you stand behind them from now on.
 review-end-note = All { $count } stop working for good. Members need new fobs and addresses, and accounts have to be entered again.
 review-show-all = Show all { $count }
-review-confirmed = Confirmed { $count }.
-review-ended = Ended { $count }.
+review-done = Done. Anything that is still listed has to be reviewed singly, or by somebody else.
 action-credential-review = Confirm or end access
     .done = Saved.
 data-section-credential = Access that waits for the club's review
@@ -56,7 +55,7 @@ credential-first-key = First key of { $name }
 credential-fob = Fob of { $name }
     .end = The fob is blocked.
 credential-role = { $name } as { $label }
-    .end = They lose their admin roles here, and what they have made is listed too.
+    .end = They lose this role, and what they have made with it is listed too.
 credential-webhook = Webhook or chat { $label }
     .end = It is removed.
 
@@ -102,6 +101,18 @@ security-email-own-address-and-iban =
 
     If you did not ask for that, tell the board at once.
     .subject = your email address and IBAN were changed
+security-email-own-guardian =
+    On { $time }, the guardian's email address in your details was changed. Invoices for a minor go there.
+
+    If you did not ask for that, tell the board at once.
+    .subject = your guardian was changed
+security-email-own-saved =
+    On { $time }, the club saved your details.
+
+    Please check the IBAN and any guardian on the page below, and tell the board if they are wrong.
+    .subject = please check your details
+security-email-guardian = On { $time }, the email address of the guardian of { $name } was changed. Their page shows who did that.
+    .subject = a member's guardian was changed
 security-email-address = On { $time }, the email address of { $name } was changed. Their page shows who did that.
     .subject = a member's email address was changed
 security-email-iban = On { $time }, the IBAN of { $name } was changed. Their page shows who did that.
@@ -120,5 +131,7 @@ security-email-stopped = Addresses, fobs, keys or accounts that were made by { $
     .subject = access has stopped
 security-email-custody-offered = The club at { $name } asks your server to keep its members' personal data and to send its email. Nothing happens unless you accept.
     .subject = a club asks for your server
+security-email-custody-accepted = The node { $name } is now a data custodian of the club, so its operator can read the members' personal data. If the board did not ask for that, change it on the page below.
+    .subject = the club has a new data custodian
 security-email-custody-ended = The operator of { $name } has ended its work as the club's data custodian. Check on the page below that the club has another one.
     .subject = a data custodian has stopped

@@ -29,7 +29,7 @@ pub fn urgency(it: &Credential) -> (u8, bool, Reverse<u64>) {
 #[must_use]
 pub fn describe(it: &Credential, names: &Names) -> String {
     let label = match it.kind.as_str() {
-        ROLE => names::roles(&Vec::from_iter(it.label.split(' ').map(str::to_owned))).join(", "),
+        ROLE => names::roles(std::slice::from_ref(&it.label)).concat(),
         _ => it.label.clone(),
     };
     let values = [

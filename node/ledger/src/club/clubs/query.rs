@@ -3,9 +3,9 @@
 use dctrl_proto::credential::ADDRESS;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    ApiKey, CallerReply, Club, ClubReply, DuesInvoice, GetClubRequest, ListMembershipsRequest,
-    MemberId, MembershipList, MembershipReply, MembershipSet, MembershipView, Refusal,
-    SealedDetails, SiteId, SiteMember,
+    ApiKey, CallerReply, Club, ClubReply, Doubt, DuesInvoice, GetClubRequest,
+    ListMembershipsRequest, MemberId, MembershipList, MembershipReply, MembershipSet,
+    MembershipView, Refusal, SealedDetails, SiteId, SiteMember,
 };
 
 use super::records;
@@ -155,8 +155,8 @@ pub(crate) fn view(state: &dyn StateRead, member_id: &MemberId) -> MembershipVie
         membership,
         is_mail_unconfirmed: person.has_mail()
             && (person.is_mail_stopped || !persons::addresses::is_vouched(state, member_id)),
-        is_mail_from_staff: credentials::find(state, ADDRESS, member_id)
-            .is_some_and(|it| person.has_mail() && persons::addresses::is_from_staff(&it)),
+        is_mail_in_doubt: credentials::find(state, ADDRESS, member_id)
+            .is_some_and(|it| person.has_mail() && it.doubt() != Doubt::None),
         person: Some(person),
         credit_sats: dues::money::credit_sats(state, member_id),
         has_key: members::find(state, member_id)

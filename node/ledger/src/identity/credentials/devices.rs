@@ -21,6 +21,7 @@ use crate::core::refuse::{ensure, precond};
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::identity::nodes::server_keys;
+use crate::identity::sites::rights;
 use crate::identity::{members, responsibility};
 
 /// By `key/KEY` and by `member/ID`: the last [`Loss`].
@@ -71,9 +72,6 @@ pub(crate) fn is_recent(made_ms: u64, at_ms: u64) -> bool {
 
 /// When the device behind a credential was found to be lost.
 pub(super) fn lost_ms(state: &dyn StateRead, it: &Credential) -> Option<u64> {
-    if it.key.is_empty() {
-        return None;
-    }
     let since = |subject: String| {
         tables::read::<Loss>(state, &text(LOST, &subject))
             .filter(|loss| it.since_ms <= loss.time_ms)
@@ -81,13 +79,22 @@ pub(super) fn lost_ms(state: &dyn StateRead, it: &Credential) -> Option<u64> {
     let was_recent = |loss: &Loss| is_recent(it.since_ms, loss.time_ms);
     // Members keep the devices and the address that they have had for long.
     let is_members = it.kind == DEVICE || (it.kind == ADDRESS && it.by_id == it.member_id);
-    let revoked = since(format!("key/{}", hex::encode(&it.key)));
-    let loss = revoked
-        .filter(|loss| !is_members || was_recent(loss))
-        .or_else(|| {
+    let revoked = |key: &[u8]| since(format!("key/{}", hex::encode(key)));
+    let of_maker = || {
+        let loss = revoked(&it.key).filter(|loss| !is_members || was_recent(loss));
+        loss.or_else(|| {
             since(format!("member/{}", it.by_id))
                 .filter(|loss| was_recent(loss) && !loss.kept.contains(&it.key))
-        });
+        })
+    };
+    let of_later = || {
+        let mut all = it.later_keys.iter().filter_map(|key| revoked(key));
+        all.find(|loss| !is_members || is_recent(it.made_ms, loss.time_ms))
+    };
+    let loss = (!it.key.is_empty())
+        .then(of_maker)
+        .flatten()
+        .or_else(of_later);
     loss.map(|it| it.time_ms)
 }
 
@@ -137,11 +144,11 @@ pub(crate) fn suspect_former_keys(scope: &mut Scope<'_>, member: &Member, report
         let Some(mut it) = super::find(scope, DEVICE, &hex::encode(&vouched)) else {
             break;
         };
+        vouched.clone_from(&it.key);
         if lost_ms(scope, &it).is_some() {
-            it.since_ms = scope.time_ms() + 1;
+            it.key.clear();
             super::save(scope, &it);
         }
-        vouched = it.key;
     }
     for key in kept {
         reviews::review(scope, &format!("{DEVICE}/{}", hex::encode(key)));
@@ -178,7 +185,7 @@ fn require_nothing_at_stake(
 ) -> Result<(), Refusal> {
     let member = members::require(view.state, &it.member_id)?;
     let is_harmless = caller.member_id() != Ok(&member.id)
-        && !has_role(&member, Role::Operator)
+        && rights::is_ordinary(view.state, &member.id)
         && !has_role(&member, Role::Copayer)
         && responsibility::is_own(view, caller, &it.site_id, &member)
         && members::tab(view.state, &member.id).balance_sats <= SignedSats::ZERO;

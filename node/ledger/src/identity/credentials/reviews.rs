@@ -32,10 +32,11 @@ pub(super) static BY_SUBJECT: Index = Index {
             ("member", it.issuer_id.as_str()),
             ("member", it.member_id.as_str()),
             ("member", if is_named { "" } else { it.by_id.as_str() }),
-            ("key", &hex::encode(&it.key)),
         ];
         let named = all.iter().filter(|(_, id)| !id.is_empty());
-        named.map(|(kind, id)| format!("{kind}/{id}")).collect()
+        let keys = it.keys().map(|key| format!("key/{}", hex::encode(key)));
+        let named = named.map(|(kind, id)| format!("{kind}/{id}"));
+        named.chain(keys).collect()
     },
 };
 

@@ -1,10 +1,12 @@
 //! The credentials that wait for a club's review, and `credential.review`, which confirms or ends them.
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::credential::{ADDRESS, REVIEWED_MAX};
+use dctrl_proto::credential::{ADDRESS, REVIEWED_MAX, ROLE};
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{Credential, CredentialOrigin, CredentialReview, Doubt, Refusal};
+use dctrl_proto::v1::{
+    Credential, CredentialOrigin, CredentialReview, Doubt, MemberId, Refusal, SiteId,
+};
 
 use super::{Fate, devices};
 use crate::core::audience::{Audience, Circle, Whose};
@@ -18,7 +20,7 @@ use crate::core::refuse::{denied, ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{budget, ids, recovery};
-use crate::identity::sites::rights;
+use crate::identity::sites::{self, offices, rights};
 
 /// By site, kind and id.
 pub(super) const LIST: &[u8] = b"credential-waiting/";
@@ -115,12 +117,18 @@ pub(super) fn begin(scope: &mut Scope<'_>, before: Credential, doubt: Doubt) {
         Fate::Lingers(_) if is_suspect => return stop(scope, it),
         Fate::Lingers(_) if it.stops_ms == 0 => {
             it.stops_ms = now_ms + GRACE_MS;
-            GRACE_ENDS.set(scope, &it.name(), Some(it.stops_ms - REMINDER_MS));
+            set_reminder(scope, &it);
         }
         _ => {}
     }
     if it != before {
         super::save(scope, &it);
+    }
+}
+
+pub(super) fn set_reminder(scope: &mut Scope<'_>, it: &Credential) {
+    if it.stops_ms > 0 && !it.is_stopped {
+        GRACE_ENDS.set(scope, &it.name(), Some(it.stops_ms - REMINDER_MS));
     }
 }
 
@@ -162,14 +170,46 @@ fn confirm(scope: &mut Scope<'_>, caller: &Caller, before: &Credential) {
     }
 }
 
-/// Whoever has changed an address could confirm it as their own, so somebody else does if there is anybody.
+/// Whether a member has a role that a thief may have given them.
+fn is_suspect(view: &View<'_>, id: &MemberId, site_id: &SiteId) -> bool {
+    sites::lineage(view.state, site_id).any(|site| {
+        offices::records(view.state, &site.id, id)
+            .any(|it| it.doubt() == Doubt::Device && devices::is_recent(it.made_ms, view.time_ms))
+    })
+}
+
+/// Nobody confirms their own role, or an address that they have changed, while somebody else could.
 fn require_second(view: &View<'_>, caller: &Caller, it: &Credential) -> Result<(), Refusal> {
-    let is_own = it.kind == ADDRESS
+    let id = caller.member_id()?;
+    let is_own_address = it.kind == ADDRESS
         && it.origin() != CredentialOrigin::Email
-        && it.by_id == caller.member_id()?
-        && it.by_id != it.member_id;
-    let others = || rights::holders(view, &it.site_id, Permission::Manage).len() > 1;
-    ensure(!(is_own && others()), || denied(reason!("credential.own")))
+        && [&it.by_id, &it.issuer_id].contains(&id)
+        && it.member_id != *id;
+    ensure(!is_own_address || is_alone(view, &it.site_id), || {
+        denied(reason!("credential.own"))
+    })?;
+    let is_own_role = it.kind == ROLE && it.member_id == *id;
+    ensure(!is_own_role || is_alone(view, &it.site_id), unconfirmed)
+}
+
+fn is_alone(view: &View<'_>, site_id: &SiteId) -> bool {
+    rights::holders(view, site_id, Permission::Manage).len() <= 1
+}
+
+fn unconfirmed() -> Refusal {
+    denied(reason!("credential.own/role"))
+}
+
+fn require_allowed(
+    view: &View<'_>,
+    caller: &Caller,
+    it: &Credential,
+    end: bool,
+) -> Result<(), Refusal> {
+    match end {
+        true => (super::kind(&it.kind).may_end)(view, caller, it),
+        false => require_second(view, caller, it),
+    }
 }
 
 impl Action for CredentialReview {
@@ -184,14 +224,17 @@ impl Action for CredentialReview {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<(), Refusal> {
         rights::site(view.state, caller, Self::ACTION, &self.site_id)?;
-        let mut all = self
+        ensure(
+            !is_suspect(view, caller.member_id()?, &self.site_id) || is_alone(view, &self.site_id),
+            unconfirmed,
+        )?;
+        // It does what it can, and is refused only if that is nothing.
+        let all = self
             .ids
             .iter()
             .filter_map(|name| find_waiting(view, self, name));
-        all.try_for_each(|it| match self.end {
-            true => (super::kind(&it.kind).may_end)(view, caller, &it),
-            false => require_second(view, caller, &it),
-        })
+        let outcomes = all.map(|it| require_allowed(view, caller, &it, self.end));
+        outcomes.reduce(Result::or).unwrap_or(Ok(()))
     }
 
     fn execute(self, (): (), scope: &mut Scope<'_>, caller: &Caller) -> String {
@@ -199,13 +242,14 @@ impl Action for CredentialReview {
             scope.meter().declare(budget::STEP_COST);
             // Ending one can remove another, or make it the last of its kind.
             let view = scope.view();
-            match find_waiting(&view, &self, name) {
+            let found = find_waiting(&view, &self, name);
+            match found.filter(|it| require_allowed(&view, caller, it, self.end).is_ok()) {
                 Some(it) if !self.end => confirm(scope, caller, &it),
-                Some(it) if (super::kind(&it.kind).may_end)(&view, caller, &it).is_ok() => {
+                Some(it) => {
                     recovery::note_revocation(scope);
                     super::end(scope, &it);
                 }
-                _ => {}
+                None => {}
             }
         }
         self.site_id.into()

@@ -3,7 +3,7 @@
 //! The ledger cannot see an address, but its digest shows when it changes. One that a club has saved
 //! counts only at that club. One that staff have changed may be their own, so its links give staff keys.
 
-use dctrl_proto::credential::{ADDRESS, EVERYDAY_KEY};
+use dctrl_proto::credential::{ADDRESS, EVERYDAY_KEY, INVITATION};
 use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
@@ -20,6 +20,7 @@ use crate::core::refuse::{ensure, precond};
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::identity::credentials::{self, Maker, devices};
+use crate::identity::persons::earlier::Changes;
 use crate::identity::{club_records, members, persons, sites::rights};
 
 /// By member: the club that vouches for their address. There is no row if they do so themselves.
@@ -82,9 +83,12 @@ fn distrust(scope: &mut Scope<'_>, member_id: &MemberId) {
     }
 }
 
-/// Ends the keys that links to a member's address have given, except the one that is `kept`.
+/// Ends what was sent to a member's address: invitations, and the keys from links but the one that is `kept`.
 fn sign_out(scope: &mut Scope<'_>, id: &MemberId, kept: &[u8]) {
     let mut member = members::find(scope, id).unwrap_or_default();
+    if !members::has_signed_in(scope, &member) {
+        credentials::end_all(scope, INVITATION, id);
+    }
     let is_from_link = |key: &[u8]| {
         credentials::find(scope, EVERYDAY_KEY, &hex::encode(key))
             .is_some_and(|it| !it.seats.is_empty())
@@ -103,19 +107,21 @@ pub(super) fn follow(
     maker: &Maker,
     before: &Person,
     next: &SealedDetails,
+    changes: &Changes,
+    site_id: SiteId,
 ) -> bool {
     let (id, old) = (
         &before.member_id,
         before.details.clone().unwrap_or_default(),
     );
     let present = credentials::find(scope, ADDRESS, id).filter(|it| !(KIND.is_gone)(scope, it));
-    let site_id = club_records::site_of(scope, id);
     let is_own = maker.id == *id;
     let is_board = !is_own && rights::has(scope, &maker.id, &site_id, Permission::People);
-    let is_same = match (old.has_mail, next.has_mail) {
-        (false, false) => true,
-        _ => old.has_mail && !next.mail_digest.is_empty() && next.mail_digest == old.mail_digest,
-    };
+    let is_same_address = old.has_mail == next.has_mail
+        && (!old.has_mail || (!next.mail_digest.is_empty() && next.mail_digest == old.mail_digest));
+    // A guardian gets a minor's invoices.
+    let has_new_guardian = changes.guardian && next.guardian_digest != SealedDetails::ABSENT;
+    let is_same = is_same_address && !has_new_guardian;
     if is_same && is_own && maker.origin == CredentialOrigin::Own {
         // A thief could otherwise confirm their own change by saving it twice.
         if present.is_none_or(|it| it.by_id != *id || it.doubt() != Doubt::None) {
@@ -127,8 +133,20 @@ pub(super) fn follow(
     if is_same && !(before.is_mail_stopped && present.is_none() && is_board) {
         return before.is_mail_stopped;
     }
-    if !is_own || !maker.origin.is_everyday() {
+    if old.has_mail && !is_same_address && (!is_own || !maker.origin.is_everyday()) {
         sign_out(scope, id, &maker.key);
+    }
+    // Whoever has entered an address could replace it through its own link.
+    if is_own
+        && maker.origin == CredentialOrigin::Email
+        && let Some(mut it) = present.clone()
+    {
+        it.is_sensitive = true;
+        it.later_keys
+            .retain(|_| devices::is_recent(it.made_ms, scope.time_ms()));
+        it.made_ms = scope.time_ms();
+        credentials::amend(scope, it, id, maker);
+        return before.is_mail_stopped;
     }
     let mut it = match is_own || maker.id.is_empty() {
         true => maker.conditions(scope).unwrap_or_default(),

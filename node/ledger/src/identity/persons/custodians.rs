@@ -3,16 +3,18 @@
 
 use std::collections::BTreeSet;
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{Club, DataKeeper, MemberId, Person, Refusal, SiteId, WrappedKey};
 
 use super::{CUSTODIANS, wake_custodians};
 use crate::StateRead;
 use crate::core::caller::Caller;
+use crate::core::deadlines::Queue;
 use crate::core::keys::text;
 use crate::core::refuse::{aborted, denied, ensure};
 use crate::core::scope::{Scope, View};
-use crate::core::tables;
-use crate::identity::sites::people;
+use crate::core::{sweep, tables};
+use crate::identity::sites::{self, people};
 use crate::identity::{club_records, nodes, persons, texts};
 
 const WRAPPED_BYTES: usize = 80;
@@ -198,7 +200,8 @@ pub(crate) fn is_among(named: &[DataKeeper], node: &str) -> bool {
 
 /// Ends it. A wrap alone would not do for that: its vault may be gone, or it may be junk.
 pub(super) fn take_over(scope: &mut Scope<'_>, mut person: Person, named: &[DataKeeper]) {
-    if let Some(details) = &mut person.details {
+    let earlier = person.earlier.iter_mut().flat_map(|it| &mut it.details);
+    for details in earlier.chain(&mut person.details) {
         drop_former(scope, &mut details.wraps, named);
     }
     persons::save(
@@ -210,8 +213,36 @@ pub(super) fn take_over(scope: &mut Scope<'_>, mut person: Person, named: &[Data
     );
 }
 
+/// By club whose members are too many to begin their handovers in one block.
+pub(crate) static SETTLING: Queue = Queue {
+    table: SETTLING_TABLES[0],
+    times: Some(SETTLING_TABLES[1]),
+    fire: |scope, id| {
+        let (site_id, all) = (SiteId::from(id), &MemberId::NONE);
+        let prefixes = vec![
+            club_records::listed(&site_id, all),
+            sites::keys::roles(&site_id, all),
+        ];
+        sweep::resume(scope, &SETTLING, id, prefixes, |scope, key, _| {
+            let key = String::from_utf8_lossy(key);
+            let member_id = MemberId::from(key.rsplit('/').next().unwrap_or_default());
+            if club_records::site_of(scope, &member_id) == site_id {
+                settle(scope, persons::person(scope, &member_id));
+            }
+        });
+        wake_custodians(scope);
+    },
+};
+
+pub(crate) const SETTLING_TABLES: &[&[u8]] = &[b"custody-settling/", b"custody-settling-at/"];
+
 /// A club has named others.
 pub(crate) fn settle_club(scope: &mut Scope<'_>, site_id: &SiteId) {
+    if scope.has(Change::AgreedCustody) {
+        sweep::rewind(scope, &SETTLING, site_id);
+        (SETTLING.fire)(scope, site_id);
+        return texts::custody_changed(scope);
+    }
     let at_home = people::at(scope, site_id)
         .into_iter()
         .map(|row| row.member_id);

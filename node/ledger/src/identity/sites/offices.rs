@@ -3,7 +3,7 @@
 use dctrl_proto::credential::ROLE;
 use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::{Permission, is_admin_role};
-use dctrl_proto::v1::{Credential, SiteMember};
+use dctrl_proto::v1::{Credential, MemberId, SiteId, SiteMember};
 
 use crate::StateRead;
 use crate::core::credential::{Fate, Kind};
@@ -23,14 +23,14 @@ pub(crate) static KIND: Kind = Kind {
     },
     is_gone: |state, it| {
         let row = people::find(state, &it.site_id, &it.member_id);
-        !row.roles.iter().any(|role| is_admin_role(role))
+        !row.roles.contains(&it.label)
     },
     ..Kind::DEFAULT
 };
 
 fn reduced(state: &dyn StateRead, it: &Credential) -> SiteMember {
     let mut row = people::find(state, &it.site_id, &it.member_id);
-    row.roles.retain(|role| !is_admin_role(role));
+    row.roles.retain(|role| *role != it.label);
     row
 }
 
@@ -40,14 +40,29 @@ pub(crate) fn record(scope: &mut Scope<'_>, row: &SiteMember, maker: &Maker) {
         return;
     }
     let before = people::find(scope, &row.site_id, &row.member_id).roles;
-    let offices = Vec::from_iter(row.roles.iter().filter(|it| is_admin_role(it)).cloned());
-    if offices.iter().any(|it| !before.contains(it)) {
-        let it = Credential {
-            member_id: row.member_id.clone(),
-            label: offices.join(" "),
-            ..credentials::by_role(&row.site_id, &maker.id, Permission::People)
-        };
-        let id = format!("{}/{}", row.site_id, row.member_id);
-        credentials::record(scope, ROLE, &id, maker, it);
+    for role in &row.roles {
+        if is_admin_role(role) && !before.contains(role) {
+            let it = Credential {
+                member_id: row.member_id.clone(),
+                label: role.clone(),
+                ..credentials::by_role(&row.site_id, &maker.id, Permission::People)
+            };
+            credentials::record(scope, ROLE, &id(row, role), maker, it);
+        }
     }
+}
+
+fn id(row: &SiteMember, role: &str) -> String {
+    format!("{}/{}/{role}", row.site_id, row.member_id)
+}
+
+/// The records of a member's roles at this very site.
+pub(crate) fn records(
+    state: &dyn StateRead,
+    site_id: &SiteId,
+    member_id: &MemberId,
+) -> impl Iterator<Item = Credential> {
+    let row = people::find(state, site_id, member_id);
+    let roles = row.roles.clone().into_iter();
+    roles.filter_map(move |role| credentials::find(state, ROLE, &id(&row, &role)))
 }

@@ -146,3 +146,98 @@ fn an_address_that_staff_changed_before_the_upgrade_is_listed_and_its_keys_are_s
     (0..31).for_each(|_| all.wait(DAY));
     assert!(!gets_invoices(&all));
 }
+
+#[test]
+fn nothing_keeps_the_board_and_the_old_address_from_being_told() {
+    let mut all = with_treasurer();
+    (6..20).for_each(|iban| all.save_details(BOB, "bob", details(1, iban)));
+    all.enrol(
+        "nina",
+        json!({"terms": {"plan_id": "year"}, "details": details(1, 1)}),
+    );
+    all.wait(60_000);
+    let to_olga = all.outbox().into_iter().find(|it| it.member_id == "olga");
+    all.post();
+    all.does(
+        OPERATOR,
+        "mail.bounce",
+        json!({"mail_id": to_olga.unwrap().id}),
+    );
+    all.save_details(ALICE, "nina", details(1, 2));
+    assert_eq!(all.announced(), ["nina: iban/nina", "olga: iban/nina"]);
+    all.save_details(
+        ALICE,
+        "nina",
+        merged(details(1, 2), json!({"has_mail": false})),
+    );
+    assert_eq!(
+        all.announced(),
+        ["nina: address/nina", "olga: address/nina"]
+    );
+}
+
+#[test]
+fn a_member_is_told_when_the_club_saves_details_that_the_ledger_cannot_compare() {
+    let mut all = with_treasurer();
+    all.save_details(
+        BOB,
+        "bob",
+        merged(details(1, 1), json!({"iban_digest": ""})),
+    );
+    all.post();
+    all.announced();
+    all.save_details(ALICE, "bob", details(1, 2));
+    assert_eq!(all.announced(), ["bob: saved/bob"]);
+}
+
+#[test]
+fn a_guardian_whom_staff_have_entered_is_announced_and_goes_with_them() {
+    let mut all = with_treasurer();
+    let guardian = json!({"guardian_digest": "07".repeat(32)});
+    all.save_details(ALICE, "bob", merged(details(1, 1), guardian));
+    assert_eq!(all.announced(), ["bob: guardian/bob", "olga: guardian/bob"]);
+    all.dismiss_alice();
+    assert!(!gets_invoices(&all));
+}
+
+#[test]
+fn an_invitation_ends_when_the_address_changes() {
+    let mut all = club();
+    all.enrol(
+        "nina",
+        json!({"terms": {"plan_id": "year"}, "details": details(1, 1)}),
+    );
+    let invitation = json!({"key": crate::sign_in::public(80), "site_id": "hall", "member_id": "nina",
+        "roles": ["member"], "uses": 1, "expires_at_ms": all.now_ms + DAY});
+    all.does(
+        OPERATOR,
+        "invitation.make",
+        json!({"invitation": invitation}),
+    );
+    let is_open = |all: &Federation| {
+        let all = crate::current_records::all(&all.state, &["invitation"], 10).into_iter();
+        all.into_iter().any(|it| matches!(it.event, Some(Event::Invitation(it)) if !it.invitation.as_ref().unwrap().cancelled))
+    };
+    all.save_details(OPERATOR, "nina", details(1, 2));
+    assert!(is_open(&all));
+    all.save_details(OPERATOR, "nina", details(2, 2));
+    assert!(!is_open(&all));
+}
+
+#[test]
+fn the_address_of_somebody_who_is_enrolled_from_another_site_is_recorded_at_the_club() {
+    let mut all = club();
+    all.does(
+        OPERATOR,
+        "site.set",
+        json!({"site": {"id": "attic", "name": "Attic"}}),
+    );
+    let member = json!({"id": "nina", "name": "Nina", "key": crate::sign_in::public(81), "roles": ["member"]});
+    all.does(OPERATOR, "member.set", json!({"member": member}));
+    assert_eq!(grant(&mut all, OPERATOR, "attic", "nina", &["member"]), "");
+    all.appoint_alice("operator");
+    let nina = json!({"member_id": "nina", "site_id": "hall", "terms": {"plan_id": "year"}, "details": details(1, 1)});
+    all.does(ALICE, "membership.set", nina);
+    all.dismiss_alice();
+    assert_eq!(all.to_review(), [of("address", true)]);
+}

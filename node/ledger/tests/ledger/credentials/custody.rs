@@ -26,7 +26,7 @@ fn custodians(all: &Federation, site_id: &str) -> Vec<String> {
     clubs.next().unwrap()
 }
 
-fn accept(all: &mut Federation, by: u8, subject: &str) -> String {
+pub(super) fn accept(all: &mut Federation, by: u8, subject: &str) -> String {
     let Some(Pending::Offer(id)) = Pending::of(subject) else {
         panic!("{subject} is no offer");
     };
@@ -95,6 +95,8 @@ fn custody_from_before_the_upgrade_stays() {
 #[test]
 fn a_handover_ends_the_former_operators_custody() {
     let mut all = two_operators();
+    // She has one of her nodes name somebody else.
+    all.give_nodes(ALICE, &["node-1"]);
     decide(&mut all, Kind::Site(owner("hall", "otto")));
     assert_eq!(custodians(&all, "hall"), ["node-2", "node-3"]);
     assert!(query::person(&all.state, &"bob".into()).handover);
@@ -114,4 +116,30 @@ fn somebody_without_a_club_is_served_by_their_own_operators_nodes() {
         [0, 2].map(|node| all.says(NODES[node], "mail.choose", &choose)),
         ["mail.choose", ""]
     );
+}
+
+#[test]
+fn the_members_of_a_large_club_are_handed_over_in_several_blocks() {
+    let mut all = two_operators();
+    let ids = Vec::from_iter((0..400).map(|number| format!("m{number}")));
+    for id in &ids {
+        all.enrol(
+            id,
+            json!({"terms": {"plan_id": "year"}, "details": sealed(&[0, 1])}),
+        );
+    }
+    all.does(
+        OPERATOR,
+        "custody.end",
+        json!({"site_id": "hall", "node": "node-1"}),
+    );
+    let begun = |all: &Federation| {
+        let persons = ids
+            .iter()
+            .map(|id| query::person(&all.state, &id.as_str().into()));
+        persons.filter(|it| it.handover).count()
+    };
+    assert!(begun(&all) < ids.len());
+    (0..20).for_each(|_| all.wait(10));
+    assert_eq!(begun(&all), ids.len());
 }

@@ -6,14 +6,14 @@ use crate::member_keys::add;
 use crate::sign_in::passkeys::Passkey;
 use crate::sign_in::public;
 
-const THIEF: u8 = 72;
+pub(super) const THIEF: u8 = 72;
 
-fn revoke(all: &mut Federation, by: u8, key: u8) {
+pub(super) fn revoke(all: &mut Federation, by: u8, key: u8) {
     all.does(by, "key.revoke", json!({"key": public(key)}));
     all.wait(10);
 }
 
-fn is_known(all: &Federation, seed: u8) -> bool {
+pub(super) fn is_known(all: &Federation, seed: u8) -> bool {
     query::caller(&all.state, &Key::new(seed).public()).is_ok()
 }
 

@@ -69,6 +69,8 @@ fn two_clubs_cannot_connect_one_account() {
         json!({"site_id": "hall", "account_id": "acct_1"}),
     );
     assert_eq!(all.says(OTTO, "card.set", &set), "");
+    // The ledger cannot check that he has the account, so that does not keep her from returning to it.
+    assert_eq!(set_cards(&mut all, OPERATOR, "acct_1", true), "");
 }
 
 #[test]
@@ -118,4 +120,31 @@ fn a_claim_keeps_its_version_of_the_details_until_it_is_withdrawn() {
         json!({"site_id": "hall", "claim_id": id}),
     );
     assert_eq!(query::person(&all.state, &"bob".into()).earlier, []);
+}
+
+#[test]
+fn the_details_of_a_claim_follow_a_change_of_custodian() {
+    let mut all = club();
+    all.save_details(BOB, "bob", details(1, 1));
+    let version = query::person(&all.state, &"bob".into()).version;
+    all.save_details(BOB, "bob", details(1, 2));
+    all.set_club(json!({"keepers": ["node-2"]}));
+    let share =
+        |version| json!({"member_id": "bob", "version": version, "wrap": sealed(&[2])["wraps"][0]});
+    all.does(
+        NODES[0],
+        "person.share",
+        json!({"shares": [share(version), share(version + 1)]}),
+    );
+    all.does(
+        NODES[2],
+        "person.share",
+        json!({"shares": [{"member_id": "bob", "version": version + 1}]}),
+    );
+    let earlier = query::person(&all.state, &"bob".into())
+        .earlier
+        .pop()
+        .unwrap();
+    let holders = earlier.details.unwrap().wraps.into_iter().map(|it| it.node);
+    assert_eq!(Vec::from_iter(holders), ["node-2"]);
 }

@@ -224,7 +224,7 @@ fn details(admin: &Admin, Profile { person, reply, .. }: &Profile) -> Markup {
         @if !view.withheld.is_empty() { p role="status" { (text::recorded(&view.withheld)) } }
         @if view.person.iter().any(|it| it.bounced) { p class="fault" { (t!("common-email-to-this-address-has")) } }
         @if view.is_mail_unconfirmed { p class="fault" { (t!("member-check-their-address")) } }
-        @else if view.is_mail_from_staff { (review::changed_address()) }
+        @else if view.is_mail_in_doubt { (review::changed_address()) }
         (personal_data::facts(reply))
         @if admin.can(Permission::People) {
             (parts::more(&html! {

@@ -47,9 +47,9 @@ impl<'f> World<'f> {
         }
         world.enrol();
         world.connect_stripe(&founder, "");
-        federation.user("max");
+        let max = federation.user("max");
         founder.cli("decisions propose-member max --role operator --public-key ./keys/max.key");
-        federation.user("max").cli("sites set west --name West");
+        max.cli("sites set west --name West");
         world
     }
 

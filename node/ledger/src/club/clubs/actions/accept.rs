@@ -10,7 +10,6 @@ use crate::core::ids;
 use crate::core::refuse::{denied, ensure, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::identity::credentials::Maker;
 use crate::identity::sites::{offices, people, rights};
 use crate::identity::{club_records, members, offers, persons};
 use crate::money::tabs::limit::Limits;
@@ -92,11 +91,12 @@ impl Action for OfferAccept {
     }
 
     fn execute(self, (offer, plan): Self::Plan, scope: &mut Scope<'_>, _: &Caller) -> String {
-        let maker = Maker::named(&offer.offered_by);
+        let maker = offers::maker(&offer);
         match plan {
             Plan::Custody(club) => {
                 offers::end(scope, &offer);
                 custody::save(scope, &club);
+                custody::tell_board(scope, "custody-accepted", &offer.site_id, &offer.node);
             }
             Plan::Move(machine) => moves::accept(scope, offer, *machine),
             Plan::Membership(enrolment) => enrolment.carry_out(scope, &maker),

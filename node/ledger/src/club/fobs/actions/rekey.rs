@@ -6,6 +6,8 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::action::Payload;
+use dctrl_proto::credential::FOB;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{Fob, FobRekey, Refusal};
 
 use crate::StateRead;
@@ -15,6 +17,7 @@ use crate::core::refuse::{ensure, exists, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key};
+use crate::identity::credentials::{self, Maker};
 use crate::identity::responsibility;
 use crate::identity::sites::rights;
 
@@ -54,7 +57,7 @@ impl Action for FobRekey {
         Ok(all)
     }
 
-    fn execute(self, all: Vec<Fob>, scope: &mut Scope<'_>, _: &Caller) -> String {
+    fn execute(self, all: Vec<Fob>, scope: &mut Scope<'_>, caller: &Caller) -> String {
         scope.put_bytes(keys::rekeyed(&self.site_id), &[]);
         let operator_id = responsibility::for_site(scope, &self.site_id);
         for (change, before) in self.changes.into_iter().zip(all) {
@@ -72,6 +75,8 @@ impl Action for FobRekey {
             if let Some(spent) = scope.get(&keys::spent(&before.id)) {
                 scope.put_bytes(keys::spent(&change.after), &spent);
             }
+            let record = (scope.has(Change::Credentials))
+                .then(|| credentials::find(scope, FOB, &hex::encode(&before.id)));
             fobs::remove(scope, &before);
             let fob = Fob {
                 id: change.after,
@@ -84,6 +89,9 @@ impl Action for FobRekey {
                 ..before
             };
             fobs::insert(scope, &fob);
+            if let Some(it) = record.flatten() {
+                credentials::amend(scope, it, &hex::encode(&fob.id), &Maker::of(caller));
+            }
             if !fob.revoked {
                 fobs::QUOTA.take(scope, &hex::encode(&fob.id), &operator_id);
             }

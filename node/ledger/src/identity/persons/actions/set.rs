@@ -30,7 +30,13 @@ pub(crate) fn require_sealed(
 ) -> Result<SealedDetails, Refusal> {
     let nodes: BTreeSet<&String> = details.wraps.iter().map(|wrap| &wrap.node).collect();
     let fits = details.sealed.len() <= SEALED_BYTES_MAX
-        && details.mail_digest.len().max(details.iban_digest.len()) <= DIGEST_BYTES
+        && [
+            &details.mail_digest,
+            &details.iban_digest,
+            &details.guardian_digest,
+        ]
+        .iter()
+        .all(|it| it.len() <= DIGEST_BYTES)
         && nodes.len() == details.wraps.len();
     ensure(fits && !nodes.is_empty(), || {
         invalid("details", reason!("person.sealed", max = SEALED_BYTES_MAX))
@@ -71,8 +77,13 @@ pub(crate) fn keep_sealed(
     let (club, mut is_mail_stopped, mut saved_ms) = (writer.club, false, 0);
     if scope.has(Change::Credentials) {
         let before = persons::person(scope, member_id);
-        earlier::announce(scope, &before, &details, writer.changed);
-        is_mail_stopped = addresses::follow(scope, writer.maker, &before, &details);
+        // An enrolment saves the details before the membership.
+        let site_id = (club.filter(|_| writer.changed.is_none()).cloned())
+            .unwrap_or_else(|| club_records::site_of(scope, member_id));
+        let changes = earlier::Changes::of(&before, &details, writer);
+        changes.announce(scope, member_id, &site_id);
+        is_mail_stopped =
+            addresses::follow(scope, writer.maker, &before, &details, &changes, site_id);
         saved_ms = scope.time_ms();
     }
     addresses::record(scope, member_id, club);

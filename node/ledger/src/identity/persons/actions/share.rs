@@ -31,11 +31,21 @@ impl Action for PersonShare {
         for share in self.shares {
             let mut person = persons::person(scope, &share.member_id);
             let named = custodians::of_member(scope, &share.member_id);
-            if person.version != share.version
+            let earlier = (person.earlier.iter()).position(|it| it.version == share.version);
+            if (person.version != share.version && earlier.is_none())
                 || !custodians::was_given(&scope.view(), &by, custodians::wraps(&person), || {
                     named.clone()
                 })
             {
+                continue;
+            }
+            if let Some(wrap) = &share.wrap
+                && let Some(details) = earlier.and_then(|at| person.earlier[at].details.as_mut())
+            {
+                custodians::add_wrap(&mut details.wraps, wrap, &named);
+                persons::save(scope, &person);
+            }
+            if person.version != share.version {
                 continue;
             }
             if share.wrap.is_none() && person.handover && custodians::is_among(&named, &by) {
