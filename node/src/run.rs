@@ -416,10 +416,9 @@ impl Node {
 
     fn api_config(&self) -> ApiConfig {
         let api = &self.config.api;
-        if api.readers != Some(Readers::Known) {
+        if api.readers == Readers::Everybody {
             tracing::warn!(
-                "whoever reaches {} may read members, tabs and the books; \
-                 `readers = \"known\"` under `[api]` closes it",
+                "whoever reaches {} may read everything, because `api.readers` is \"everybody\"",
                 api.listen
             );
         }
@@ -429,9 +428,8 @@ impl Node {
                 .tls()
                 .map(|(certificate, key)| TlsFiles { certificate, key }),
             access: match api.readers {
-                Some(Readers::Known) => Access::Public,
-                None => Access::Records,
-                Some(Readers::Everybody) => Access::Everything,
+                Readers::Known => Access::Public,
+                Readers::Everybody => Access::Everything,
             },
         }
     }

@@ -2,7 +2,7 @@
 
 use crate::account::books;
 use crate::calendar::{Day, Zone};
-use crate::v1::{BookLine, BookPart, BookPurpose, MemberId, SiteEntry};
+use crate::v1::{BookCategory, BookLine, BookPart, BookPurpose, BookSettings, MemberId, SiteEntry};
 
 /// The id of the bank account that members pay into.
 pub const MAIN: &str = "main";
@@ -39,6 +39,28 @@ pub fn asset(account_id: &str) -> String {
 pub fn is_reference(text: &str) -> bool {
     (1..=255).contains(&text.len())
         && (text.bytes()).all(|byte| byte.is_ascii_alphanumeric() || byte == b'_')
+}
+
+impl BookSettings {
+    /// These settings, with the usual categories if they have none. The ledger checks against those,
+    /// so changing them takes a new protocol version.
+    #[must_use]
+    pub fn with_categories(mut self) -> Self {
+        const INCOME: &str = "courses grants cash-sales interest other-income";
+        const EXPENSES: &str = "rent utilities internet insurance tools supplies goods events \
+            administration bank-fees other-expenses";
+        if self.categories.is_empty() {
+            for (ids, is_income) in [(INCOME, true), (EXPENSES, false)] {
+                let category = |id: &str| BookCategory {
+                    id: id.to_owned(),
+                    is_income,
+                    ..BookCategory::default()
+                };
+                self.categories.extend(ids.split(' ').map(category));
+            }
+        }
+        self
+    }
 }
 
 impl BookPart {

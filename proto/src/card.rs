@@ -10,6 +10,8 @@ pub const LATE_MS: u64 = 3 * 24 * 60 * 60 * 1000;
 
 /// What the id of a line from `card.book` begins with.
 pub const LINE_PREFIX: &str = "card-";
+/// What the board's email about a disputed payment is about.
+pub const DISPUTED: &str = "card-disputed";
 
 impl SiteEntry {
     /// Whether it comes from a transaction at the payment provider.

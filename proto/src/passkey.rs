@@ -92,6 +92,18 @@ pub fn secure_host(origin: &str) -> Option<&str> {
     (is_secure && !host.is_empty() && port.parse::<u16>().is_ok()).then_some(host)
 }
 
+/// The port of an origin that has a [`secure_host`].
+#[must_use]
+pub fn port_of(origin: &str) -> u32 {
+    let usual = if origin.starts_with("https:") {
+        443
+    } else {
+        80
+    };
+    let named = origin.rsplit(':').next().and_then(|it| it.parse().ok());
+    named.unwrap_or(usual)
+}
+
 /// Whether a host name means the browser's own computer.
 #[must_use]
 pub fn is_local(host: &str) -> bool {

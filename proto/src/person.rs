@@ -1,7 +1,7 @@
 //! Which personal data can be kept. Whoever seals it checks that: the ledger cannot read it.
 
 use crate::bank::{is_iban, is_mandate_id};
-use crate::calendar::Day;
+use crate::calendar::{Day, Zone};
 use crate::v1::{Club, FormerAddress, PersonalDetails, Refusal, RefusalCode};
 
 /// Of one field but the notes.
@@ -179,6 +179,31 @@ impl PersonalDetails {
         self.number.clone_from(&club.number);
         self.club_values.clone_from(&club.values);
         self
+    }
+
+    /// Checks what somebody has typed over `before`. What they have left as it was passes, so that
+    /// details from an import or an earlier release can still be edited.
+    ///
+    /// # Errors
+    /// INVALID if the name was taken away, or the date of birth has not come yet.
+    pub fn check_change(&self, before: &Self, now_ms: u64) -> Result<(), Refusal> {
+        let has_name = |it: &Self| it.name.contains(char::is_alphanumeric);
+        // It may be tomorrow already where they live.
+        let latest = Zone::default().day(now_ms).plus(1);
+        let born_on = self.born_on.trim();
+        let (field, words) = if has_name(before) && !has_name(self) {
+            ("name", "The name cannot be left empty.")
+        } else if born_on != before.born_on && Day::parse(born_on).is_some_and(|it| it > latest) {
+            ("born_on", "The date of birth cannot be in the future.")
+        } else {
+            return Ok(());
+        };
+        Err(Refusal::field(
+            RefusalCode::Invalid,
+            "person.details",
+            field,
+            words,
+        ))
     }
 
     /// # Errors

@@ -40,6 +40,11 @@ changes! {
     4 MachineIncidents: "The people in charge of a machine are told when something stops working, and when it works again."
     4 SideChainsFollowNodes: "A side chain goes on with the new keys, disks and successors of its nodes."
     4 LightningFollowsKey: "A node that gives itself a new key keeps its Lightning terms and invoices."
+    4 PasskeysKnowTheirPort: "A passkey works only at the port where it was added, or where the member's own node now serves its pages."
+    4 SigningInAgain: "A device that is signed in already can use a passkey again."
+    4 TroubleIsReported: "The board hears of a disputed invoice or card payment, and at once of a chat that refuses its token."
+    4 KnownCategories: "An expense claim is approved only for one of the club's categories of expenses."
+    4 MergeKeepsErasure: "A duplicate's request for erasure passes to the entry that is kept."
 }
 
 impl Change {

@@ -27,8 +27,6 @@ use crate::{Decryptor, Gateway};
 pub enum Access {
     /// Only public information. All else needs a token and a permission.
     Public,
-    /// All records, but nothing is decrypted without a token and a permission.
-    Records,
     /// All records and their personal texts.
     Everything,
 }
@@ -38,8 +36,6 @@ pub enum Access {
 pub(crate) enum Asker {
     /// Everybody who reaches this node may read everything: `api.readers = "everybody"`.
     Trusted,
-    /// Reads all records, but only those personal texts that their token allows: [`Access::Records`].
-    Open(Option<TokenOwner>),
     /// The owner of a key, as their token has proven.
     TokenOwner(TokenOwner),
     /// A program that has shown the token of this API key.
@@ -92,7 +88,7 @@ impl Asker {
     pub(crate) fn token_owner(&self) -> Option<&TokenOwner> {
         match self {
             Self::TokenOwner(token_owner) => Some(token_owner),
-            Self::Trusted | Self::Open(_) | Self::Program(_) | Self::Stranger => None,
+            Self::Trusted | Self::Program(_) | Self::Stranger => None,
         }
     }
 
@@ -142,7 +138,7 @@ impl Asker {
     /// UNAUTH for a token that is revoked.
     pub(crate) fn reader(&self, state: &dyn StateRead) -> Result<Reader, Refusal> {
         let TokenOwner { key, terms, .. } = match self {
-            Self::Trusted | Self::Open(_) => return Ok(Reader::Officer),
+            Self::Trusted => return Ok(Reader::Officer),
             Self::Stranger => return Ok(Reader::Anybody),
             Self::Program(key) => {
                 let now = query::api_key_of_token(
@@ -172,13 +168,7 @@ impl Asker {
         state: &'s dyn StateRead,
         gateway: &Gateway,
     ) -> Decryptor<'s> {
-        let asker = match self {
-            // The records are not narrowed to the token's scopes here.
-            Self::Open(Some(owner)) if owner.terms.scopes.allow("") => {
-                Self::TokenOwner(owner.clone())
-            }
-            other => other.clone(),
-        };
+        let asker = self.clone();
         Decryptor::lazy(state, gateway.keyring(), move || match &asker {
             Self::Trusted => Viewer::trusted(),
             Self::TokenOwner(owner)

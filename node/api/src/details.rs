@@ -26,8 +26,7 @@ impl Wish {
         gateway: &Gateway,
     ) -> Result<Self, Refusal> {
         let asker = match asker {
-            Asker::Trusted | Asker::Open(None) => Asker::of(shown, gateway, "")?,
-            Asker::Open(Some(owner)) => Asker::TokenOwner(owner.clone()),
+            Asker::Trusted => Asker::of(shown, gateway, "")?,
             known => known.clone(),
         };
         match &asker {

@@ -228,6 +228,12 @@ impl Gateway {
             .to_owned()
     }
 
+    /// Whether the present protocol version has a change.
+    #[must_use]
+    pub fn has(&self, change: dctrl_proto::protocol_version::Change) -> bool {
+        change.is_in(dctrl_ledger::query::meta(&self.store.snapshot()).rules)
+    }
+
     /// The federation's wallets as of now. They are public, like the genesis.
     #[must_use]
     pub fn wallets(&self) -> dctrl_proto::v1::WalletHistory {

@@ -156,8 +156,8 @@ pub struct Api {
     pub tls_certificate: Option<PathBuf>,
     /// PEM private key.
     pub tls_key: Option<PathBuf>,
-    /// Who may read people's records. If it is missing, anyone may, but nothing is decrypted for them.
-    pub readers: Option<Readers>,
+    /// Who may read people's records.
+    pub readers: Readers,
 }
 
 /// Who may read people's records over the API.

@@ -70,12 +70,12 @@ const FILES_AND_LISTENERS: &[Key] = &[
         Kind::Path,
         "The TLS private key, as a PEM file.",
     ),
-    Key::optional(
+    Key::with_default(
         "api.readers",
         Kind::Choice(&["everybody", "known"]),
+        "known",
         "Who may read members, tabs, sales and the books. `everybody` is anyone who can reach the \
-         API. With `known`, readers must authenticate and see only what they are allowed to. \
-         Without this setting, anyone can read the records, but not the encrypted names and texts.",
+         API. With `known`, readers must authenticate and see only what they are allowed to.",
     ),
 ];
 

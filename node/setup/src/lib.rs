@@ -58,7 +58,7 @@ pub type Restart = std::sync::Arc<dyn Fn() + Send + Sync>;
 const NAME_MAX: usize = 60;
 
 /// The settings of every new server, whose files lie beside them.
-const FILES: [(&str, &str); 8] = [
+const FILES: [(&str, &str); 7] = [
     ("genesis", "genesis.json"),
     ("key", "node.key"),
     ("data", "data"),
@@ -66,7 +66,6 @@ const FILES: [(&str, &str); 8] = [
     ("vault.file", "vault"),
     ("vault.key_file", "vault.key"),
     ("operator.key", "operator.key"),
-    ("api.readers", "known"),
 ];
 
 /// Where a new server listens.

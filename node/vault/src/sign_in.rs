@@ -93,7 +93,7 @@ type Expiring<T> = HashMap<String, (u64, T)>;
 pub(crate) struct Pending {
     /// By ticket.
     enrolments: Expiring<enrol::Enrolment>,
-    /// By member, or by what was typed if that is nobody's; and by network address.
+    /// By member, by what was typed, and by network address.
     wrong_passwords: Expiring<u32>,
 }
 

@@ -23,6 +23,7 @@ pub struct Received {
 
 struct State {
     status: u16,
+    body: &'static str,
     accepted: VecDeque<Received>,
 }
 
@@ -54,18 +55,20 @@ impl Receiver {
         let address = listener.local_addr().expect("an address");
         let state = Arc::new(Mutex::new(State {
             status: 200,
+            body: "",
             accepted: VecDeque::new(),
         }));
         let shared = Arc::clone(&state);
         thread::spawn(move || {
             for mut stream in listener.incoming().flatten() {
                 let (request, mut state) = (read(&stream), shared.lock().expect("no panic"));
-                let status = state.status;
+                let (status, body) = (state.status, state.body);
                 state.accepted.extend(request.filter(|_| status == 200));
                 // The node may have stopped meanwhile.
                 let _ = write!(
                     stream,
-                    "HTTP/1.1 {status} x\r\ncontent-length: 0\r\nconnection: close\r\n\r\n"
+                    "HTTP/1.1 {status} x\r\ncontent-length: {}\r\nconnection: close\r\n\r\n{body}",
+                    body.len()
                 );
             }
         });
@@ -91,6 +94,11 @@ impl Receiver {
     /// Has it answer with this status from now on. It records only what it answers with 200.
     pub fn answer_with(&self, status: u16) {
         self.state().status = status;
+    }
+
+    /// Has it answer with this body from now on.
+    pub fn reply_with(&self, body: &'static str) {
+        self.state().body = body;
     }
 
     /// Waits for the next request.

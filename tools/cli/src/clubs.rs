@@ -86,7 +86,15 @@ pub(crate) async fn membership(
     let request = GetMembershipRequest {
         member_id: member_id.to_owned(),
         details,
+        ..GetMembershipRequest::default()
     };
+    ask_membership(context, request).await
+}
+
+pub(crate) async fn ask_membership(
+    context: &Context,
+    request: GetMembershipRequest,
+) -> Result<MembershipReply, Failure> {
     let answer = context.nodes.query(async |mut client| {
         opened(client.get_membership(request.clone()).await?, |it| {
             it.view.as_slice()

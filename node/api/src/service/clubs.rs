@@ -37,11 +37,15 @@ impl Service {
     ) -> Answer<MembershipReply> {
         let (asker, wish) = self.asker_with(request.get_ref().details, &request)?;
         self.read_texts(asker, move |snapshot, reader, _| {
-            let mut reply = query::membership(snapshot, reader, &request.get_ref().member_id)?;
+            let GetMembershipRequest {
+                member_id,
+                from_invoice,
+                ..
+            } = request.get_ref();
+            let mut reply = query::membership_from(snapshot, reader, member_id, from_invoice)?;
             if let Some(wish) = wish {
                 wish.grant(snapshot, reply.view.as_mut_slice())?;
-                [reply.history, reply.notes] =
-                    wish.history(snapshot, &request.get_ref().member_id)?;
+                [reply.history, reply.notes] = wish.history(snapshot, member_id)?;
             }
             if let Reader::Program(key) = reader {
                 for_program(key, reply.view.as_mut_slice())?;

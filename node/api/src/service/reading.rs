@@ -29,23 +29,15 @@ impl Service {
     }
 
     pub(super) fn asker<R>(&self, request: &Request<R>) -> Result<Asker, Status> {
-        let by_token = || Asker::of(request.metadata(), &self.gateway, "");
         // An API key gets the same answers and errors, whatever strangers may read here.
         let is_program = bearer::token(request.metadata())
             .and_then(token_digest)
             .is_some();
-        let access = if is_program {
-            Access::Public
-        } else {
-            self.access
-        };
-        match access {
-            Access::Public => by_token().map_err(|refused| refusal::status(&refused)),
-            Access::Records => Ok(Asker::Open(
-                by_token().ok().and_then(|it| it.token_owner().cloned()),
-            )),
-            Access::Everything => Ok(Asker::Trusted),
+        if self.access == Access::Everything && !is_program {
+            return Ok(Asker::Trusted);
         }
+        Asker::of(request.metadata(), &self.gateway, "")
+            .map_err(|refused| refusal::status(&refused))
     }
 
     /// Who asks for records with these topics.

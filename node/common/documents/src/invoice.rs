@@ -2,8 +2,8 @@
 
 use dctrl_proto::bank::included_tax;
 use dctrl_proto::v1::{
-    DuesInvoice, DuesState, GetClubRequest, Membership, MembershipReply, MembershipView,
-    PersonalDetails,
+    DuesInvoice, DuesState, GetClubRequest, GetMembershipRequest, Membership, MembershipReply,
+    MembershipView, PersonalDetails,
 };
 use dctrl_ui::club_reader::ClubReader;
 use dctrl_ui::features::dues;
@@ -238,6 +238,16 @@ impl Paper<'_> {
             });
         }
         blocks
+    }
+}
+
+/// Asks for all that the papers of an invoice show, however old it is.
+#[must_use]
+pub fn request(id: &str) -> GetMembershipRequest {
+    GetMembershipRequest {
+        member_id: DuesInvoice::member_in(id),
+        details: true,
+        from_invoice: id.to_owned(),
     }
 }
 

@@ -324,7 +324,8 @@ async function addPasskey(form, terms) {
   const member = JSON.parse(terms);
   const known = member.known.map(unhex);
   const made = await passkey.create({ ...member, known }).catch(noPasskey);
-  fill(form, { credential_id: hex(made.id), public: hex(made.key), rp_id: location.hostname });
+  const [rp_id, port] = [location.hostname, location.port || (isSecure ? "443" : "80")];
+  fill(form, { credential_id: hex(made.id), public: hex(made.key), rp_id, port });
   await act(form, null);
 }
 
@@ -346,19 +347,27 @@ async function signInWithPasskey() {
 }
 
 /**
- * Has the key in a key file admit this browser's key.
+ * The key in the file that a form names.
  * @param {HTMLFormElement} form
  */
-async function signInWithKeyFile(form) {
+async function readKeyFile(form) {
   const input = /** @type {HTMLInputElement} */ (form.querySelector("[type=file]"));
   const text = await input.files?.[0]?.slice(0, 4096).text();
   const seed = text?.match(/"seed"\s*:\s*"([0-9a-f]{64})"/i)?.[1] ?? fail(texts.noKeyFile);
-  await own();
   const pkcs8 = unhex(`302e020100300506032b657004220420${seed}`);
   const privateKey = await crypto.subtle.importKey("pkcs8", pkcs8, "Ed25519", true, ["sign"]);
   const { kty, crv, x } = await crypto.subtle.exportKey("jwk", privateKey);
   const publicKey = await crypto.subtle.importKey("jwk", { kty, crv, x }, "Ed25519", true, []);
-  const pair = { privateKey, publicKey };
+  return { privateKey, publicKey };
+}
+
+/**
+ * Has the key in a key file admit this browser's key.
+ * @param {HTMLFormElement} form
+ */
+async function signInWithKeyFile(form) {
+  await own();
+  const pair = await readKeyFile(form);
   const caller = await (await ask("/api/v1/caller", {}, pair)).json();
   const member = caller.member?.id ?? fail(texts.noKeyFile);
   // Ours may have been revoked, or somebody else's.
@@ -366,6 +375,17 @@ async function signInWithKeyFile(form) {
   const { key, proof } = await agreed("key", "", member);
   fill(form, { "key.key": key, proof });
   await act(form, null, pair);
+}
+
+/**
+ * Has the key in a key file sign an application's request, for a browser that is signed in already.
+ * @param {HTMLFormElement} form
+ * @param {string} request its id
+ * @param {string} member
+ */
+async function signInAgain(form, request, member) {
+  const proof = await agreed("again", request, member, await readKeyFile(form));
+  await post(`/me/sso/${request}/key-file`, proof);
 }
 
 /** Destroys this browser's key, and all that it has kept of the member's pages. */
@@ -402,7 +422,7 @@ async function addKeyFile(form, member) {
 /**
  * This browser's key, with its proof that it is to be a member's.
  * @param {string} domain
- * @param {string} invitation its key, if there is one
+ * @param {string} invitation its key or a request's id, if there is one
  * @param {string} member
  * @param {CryptoKeyPair} [other] another key than this browser's
  */
@@ -451,10 +471,10 @@ async function replaceRevokedKey(error) {
 async function submit(event) {
   const form = /** @type {HTMLFormElement} */ (event.target);
   const member = named(form, "member_id").toLowerCase();
-  const { join: invitation, pairing, keyFile, signIn, newPasskey } = form.dataset;
+  const { join: invitation, pairing, keyFile, signIn, newPasskey, again } = form.dataset;
   const [isSigned, withPasskey, signsOut] = ["_stamp", "_passkey", "_sign_out"]
     .map((name) => new FormData(form).has(name));
-  const isOurs = isSigned || withPasskey || signsOut || invitation || signIn;
+  const isOurs = isSigned || withPasskey || signsOut || invitation || signIn || again;
   if (!isOurs && pairing === undefined) return;
   event.preventDefault();
   if (form.dataset.busy) return;
@@ -469,6 +489,7 @@ async function submit(event) {
     else if (isSigned) then = await act(form, event.submitter);
     else if (invitation) await join(await agreed("invitation", invitation, member), form);
     else if (signIn) await join(await agreed("key", "", signIn), form);
+    else if (again) await signInAgain(form, again, member);
     else if (!signsOut) await post("/me/knock", await agreed("key", "", member));
     if (signsOut) return await signOut();
     if (then && new URL(then, location.href).href !== location.href) return location.assign(then);

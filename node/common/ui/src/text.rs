@@ -19,7 +19,7 @@ mod recorded;
 mod surroundings;
 
 pub use language::Language;
-pub use recorded::{personal, recorded, refusal};
+pub use recorded::{personal, recorded, recorded_with, refusal};
 pub use surroundings::Surroundings;
 
 /// Use [`t!`] instead. A message that is missing shows as its id.

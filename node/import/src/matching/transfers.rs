@@ -23,6 +23,7 @@ use dctrl_proto::v1::{
     Club, DirectDebit, GetClubRequest, MembershipView,
 };
 use dctrl_ui::club_reader::ClubReader;
+use dctrl_ui::features::names::Names;
 
 use super::{Effect, Outcome};
 use crate::bank::{Statement, Transfer};
@@ -42,6 +43,8 @@ pub struct Matcher<'c> {
     pub club: &'c Club,
     /// The members, with their personal data.
     pub members: Vec<MembershipView>,
+    /// What its sentences call them. Those who are missing go by their ids.
+    pub names: Names,
     /// Whether members have balances at the club.
     pub has_accounts: bool,
     /// Its last direct debits.
@@ -85,7 +88,7 @@ impl Step {
 pub struct Suggestion {
     /// As [`Assignment::parse`] reads them.
     pub codes: Vec<String>,
-    /// For people, with members' ids.
+    /// For people.
     pub words: String,
 }
 

@@ -165,6 +165,7 @@ impl Lab {
         let matcher = Matcher {
             club: &self.club,
             members: self.members.clone(),
+            names: dctrl_ui::features::names::Names::default(),
             has_accounts: true,
             debits: self.debits.clone(),
             now_ms: self

@@ -110,7 +110,9 @@ impl Schedule {
 
     fn copy(&mut self, context: &Context) -> Option<()> {
         let (mut storage, last) = (Storage::of(&self.config)?, self.last()?);
-        if offsite::last(&self.config).is_some_and(|it| last.path.ends_with(it.text))
+        let is_copied = offsite::last(&self.config).is_some_and(|it| last.path.ends_with(it.text));
+        // An earlier release accepted such a storage. Its refusal must not wait for the next backup.
+        if (is_copied && !storage.exposes_password())
             || self
                 .copy_failed
                 .is_some_and(|(at, time_ms)| at.elapsed() < WAIT && time_ms == last.time_ms)

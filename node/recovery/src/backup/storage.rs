@@ -18,7 +18,7 @@ use ureq::{
     AsSendBody, Body,
     http::{Request, Response},
 };
-use url::Url;
+use url::{Host, Url};
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(15);
 /// Enough for a gigabyte on a slow line.
@@ -93,6 +93,17 @@ impl Storage {
         (self.kind == "folder" || self.url.starts_with('/')).then(|| PathBuf::from(&self.url))
     }
 
+    /// Whether others in the network could read the password. S3 only signs with it.
+    pub(super) fn exposes_password(&self) -> bool {
+        let is_here = |host: Host<&str>| match host {
+            Host::Domain(name) => name == "localhost",
+            Host::Ipv4(address) => address.is_loopback(),
+            Host::Ipv6(address) => address.is_loopback(),
+        };
+        let is_open = |url: Url| url.scheme() == "http" && !url.host().is_some_and(is_here);
+        self.kind != "s3" && !self.user.is_empty() && self.address("").is_ok_and(is_open)
+    }
+
     /// The address of a file, or of the folder if the name is empty.
     fn address(&self, name: &str) -> Result<Url> {
         let (scheme, rest) = self
@@ -111,6 +122,7 @@ impl Storage {
     }
 
     fn send(&self, method: &str, url: &Url, body: impl AsSendBody) -> Result<Response<Body>> {
+        ensure!(!self.exposes_password(), t!("storage-needs-tls"));
         let mut request = Request::builder().method(method).uri(url.as_str());
         if self.kind == "s3" {
             for (name, value) in s3::headers(self, method, url, dctrl_host::clock::now()) {

@@ -117,35 +117,47 @@ impl SignIn<'_> {
         Refusal::rule(Exhausted, "password.tries", message)
     }
 
-    /// Tries a password against one account, and counts a wrong one for that account, whatever it
-    /// was called and whoever else has that address. Returns the end of a lock as the error.
-    fn attempt(&mut self, id: &str, hashed: &Hashed, password: &Secret) -> Result<bool, u64> {
-        let (is_right, counters) = (hashed.is_of(password), &mut self.pending.wrong_passwords);
-        let (end, tries) = counters.get(id).copied().unwrap_or_default();
-        if tries >= TRIES_MAX {
-            return Err(end);
-        }
-        if is_right {
-            counters.remove(id);
-        } else {
-            counters.insert(id.to_owned(), (self.now + LOCK, tries + 1));
-        }
-        Ok(is_right)
+    /// The end of the lock on an account or a typed name, if it is locked.
+    fn lock_end(&self, name: &str) -> Option<u64> {
+        let (end, tries) = self.pending.wrong_passwords.get(name)?;
+        (*tries >= TRIES_MAX).then_some(*end)
     }
 
+    /// Counts a try for an account or a typed name. A lock lasts no longer for that.
+    fn count(&mut self, name: &str, is_right: bool) {
+        if is_right {
+            self.pending.wrong_passwords.remove(name);
+        } else if self.lock_end(name).is_none() {
+            let counter = self.pending.wrong_passwords.entry(name.to_owned());
+            let (end, tries) = counter.or_default();
+            (*end, *tries) = (self.now + LOCK, *tries + 1);
+        }
+    }
+
+    /// Tries a password against one account, and counts a wrong one for that account, whatever it
+    /// was called and whoever else has that address.
+    fn attempt(&mut self, account: &Account, password: &Secret) -> bool {
+        let id = &account.member_id;
+        let is_right = account.password.is_of(password) && self.lock_end(id).is_none();
+        self.count(id, is_right);
+        is_right
+    }
+
+    /// An account's lock decides, but a refusal depends only on the tries with this very name.
+    /// Otherwise it would show which names belong to one account.
     fn try_password(&mut self, member_id: &str, password: &Secret) -> Result<Challenge, Refusal> {
         let id = typed_id(member_id);
-        let accounts = self.accounts_named(&id);
-        let attempt = |one: &Account| self.attempt(&one.member_id, &one.password, password);
-        let mut outcomes = Vec::from_iter(accounts.iter().map(attempt));
+        let (accounts, typed) = (self.accounts_named(&id), format!("TYPED {id}"));
+        let right = Vec::from_iter(accounts.iter().filter(|one| self.attempt(one, password)));
         if accounts.is_empty() {
-            outcomes.push(self.attempt(&id, &Hashed::nobodys(), password));
+            std::hint::black_box(Hashed::nobodys().is_of(password));
         }
-        let right = outcomes.iter().position(|one| *one == Ok(true));
-        let Some(account) = right.and_then(|at| accounts.get(at)) else {
+        let lock_end = self.lock_end(&typed);
+        self.count(&typed, !right.is_empty());
+        let Some(account) = right.first() else {
             // What is nobody's id may be a password in the wrong field.
             let who = accounts.first().map_or("?", |one| &one.member_id);
-            if let Some(end) = outcomes.into_iter().find_map(Result::err) {
+            if let Some(end) = lock_end {
                 self.note(who, "password while locked")?;
                 return Err(self.locked(end));
             }

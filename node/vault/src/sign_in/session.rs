@@ -114,18 +114,29 @@ fn ended() -> Refusal {
 }
 
 impl SignIn<'_> {
-    /// Verifies the second factor and opens a session.
+    /// Verifies the second factor and opens a session. If the browser has one of the same member, whose
+    /// refresh token is `present`, that one begins anew. Signing out then still ends all that it has led to.
     ///
     /// # Errors
     /// If the ticket has expired, the code is wrong, or sign-ins are paused.
-    pub fn open(&mut self, ticket: &Secret, code: &str, device: &str) -> Result<Tokens, Refusal> {
+    pub fn open(
+        &mut self,
+        ticket: &Secret,
+        code: &str,
+        device: &str,
+        present: Option<&Secret>,
+    ) -> Result<Tokens, Refusal> {
         self.outside.require_running()?;
+        let present = present.and_then(|shown| self.session(shown, true).ok());
         let challenge = self.begun.challenges.get(&ticket.name());
         let mut account = challenge
             .and_then(|(_, id)| self.account(id))
             .ok_or_else(too_late)?;
         self.require_code(&mut account, code)?;
         self.drop_ended(&mut account);
+        let id = present
+            .and_then(|(_, id, _)| account.sessions.remove_entry(&id))
+            .map_or_else(|| hex::encode(fresh_request_id()), |(id, _)| id);
         let oldest = account
             .sessions
             .iter()
@@ -134,7 +145,6 @@ impl SignIn<'_> {
         if let Some(oldest) = oldest.filter(|_| account.sessions.len() >= SESSIONS_MAX) {
             self.end(&mut account, &oldest);
         }
-        let id = hex::encode(fresh_request_id());
         let session = Session {
             secret: Secret::fresh(),
             turn: 0,

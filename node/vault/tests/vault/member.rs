@@ -150,7 +150,7 @@ impl Bob {
 
     pub(crate) fn with_code(&mut self, code: &str) -> Result<Tokens, Refusal> {
         let ticket = self.password();
-        self.at().open(&ticket, code, "a test")
+        self.at().open(&ticket, code, "a test", None)
     }
 
     pub(crate) fn session(&mut self) -> Secret {

@@ -109,7 +109,10 @@ fn six_wrong_codes_lock_for_longer_each_time_and_the_member_is_notified() {
     for minutes in [15, 30] {
         let ticket = bob.password();
         for _ in 0..6 {
-            assert_eq!(rule(bob.at().open(&ticket, "", "a test")), "factor.wrong");
+            assert_eq!(
+                rule(bob.at().open(&ticket, "", "a test", None)),
+                "factor.wrong"
+            );
         }
         assert_eq!(bob.last_email().reason, EmailReason::WrongCodes);
         bob.restart();
@@ -211,7 +214,7 @@ fn a_link_changes_a_password_once_in_half_an_hour_and_not_by_mail_alone() {
     );
     assert_eq!(rule(bob.at().refresh(&session, false)), "session.ended");
     assert_eq!(
-        rule(bob.at().open(&begun, recovery[1].expose(), "a test")),
+        rule(bob.at().open(&begun, recovery[1].expose(), "a test", None)),
         "sign_in.ticket"
     );
     assert_eq!(
@@ -297,8 +300,18 @@ fn wrong_passwords_count_for_the_account_and_nobody_else_clears_them() {
     for typed in ["bob", "bob@example.org"] {
         assert_eq!(
             rule(bob.at().password(typed, &PASSWORD.into(), None)),
-            "password.tries"
+            "password.wrong"
         );
+    }
+}
+
+#[test]
+fn a_lock_does_not_show_whether_an_address_is_a_members() {
+    let mut bob = Bob::new(false);
+    let mut answer = |typed| bob.at().password(typed, &"wrong".into(), None).unwrap_err();
+    assert_eq!([0; 11].map(|_| answer("bob"))[10].rule, "password.tries");
+    for _ in 0..11 {
+        assert_eq!(answer("bob@example.org"), answer("eve@example.org"));
     }
 }
 
@@ -316,7 +329,7 @@ fn a_mailed_code_and_its_email_survive_a_restart_and_the_code_still_works_only_o
     );
     assert!(outbox.get(&queued[1].0, bob.now + DAY).unwrap().is_none());
     outbox.finish(&queued[1].0, true, bob.now).unwrap();
-    bob.at().open(&ticket, &code, "a test").unwrap();
+    bob.at().open(&ticket, &code, "a test", None).unwrap();
     bob.restart();
     let outbox = &mut bob.kept.vault.unsealed().unwrap().outbox;
     assert_eq!(outbox.announce(), queued[..1]);

@@ -203,6 +203,7 @@ fn read(reply: &ClubReply, posted: &PostedForm) -> Result<Application, Refusal> 
         return Err(invalid(t!("application-fill-in-your-name")));
     }
     details.check()?;
+    details.check_change(&PersonalDetails::default(), now_ms())?;
     let plan = club
         .plan(posted.text("plan"))
         .ok_or_else(|| invalid(t!("application-choose-one-of-plans")))?;

@@ -21,6 +21,7 @@ use dctrl_proto::{
         SiteId,
     },
 };
+use dctrl_ui::features::names::Names;
 use dctrl_ui::{
     club_reader::ClubReader, components::form, features::books, table::Cell,
     terminal::safe::shortened, text::personal,
@@ -182,6 +183,7 @@ impl Admin {
         let people = self.people().await?;
         Ok(Matcher {
             members: people.all().map(|one| (*one.view).clone()).collect(),
+            names: people.names.clone(),
             ..self.matcher_without_members(debits)?
         })
     }
@@ -192,6 +194,7 @@ impl Admin {
         Ok(Matcher {
             club,
             members: Vec::new(),
+            names: Names::default(),
             has_accounts: terms
                 .any(|it| it.site_id == club.site_id && it.currency == club.currency),
             debits,

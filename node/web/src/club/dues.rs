@@ -9,7 +9,7 @@ use dctrl_ui::{
     features::dues,
     format::date,
     table::{Cell, Table},
-    text::recorded,
+    text::recorded_with,
 };
 use maud::{Markup, html};
 use serde_json::json;
@@ -254,7 +254,7 @@ async fn member_history(admin: &Admin, profile: &Profile) -> History {
     for invoice in &profile.reply.invoices {
         let (period, amount) = (dues::period(invoice), admin.money(invoice.amount));
         for step in invoice.history.iter().rev() {
-            let cause = profile.names.in_sentence(&recorded(&step.cause));
+            let cause = recorded_with(&profile.names, &step.cause);
             entries.push((step.time_ms, format!("{period} ({amount}): {cause}")));
         }
     }

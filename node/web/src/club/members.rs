@@ -332,6 +332,7 @@ async fn add(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     if name.is_empty() {
         return Err(invalid(t!("members-fill-in-members-name")));
     }
+    details.check_change(&PersonalDetails::default(), dctrl_host::clock::now_ms())?;
     let member_id = opaque_member_id(posted.text(form::STAMP).as_bytes());
     let people = admin.people().await?;
     if let Some(twin) = people

@@ -29,6 +29,7 @@ impl CurrentUser {
         let request = GetMembershipRequest {
             member_id: member_id.to_owned(),
             details,
+            ..GetMembershipRequest::default()
         };
         self.call(request, |api, it| api.get_membership(it)).await
     }
@@ -67,7 +68,7 @@ pub(crate) fn terms(
             p class="notice" { (price_notice(club, plan, membership)) }
         }
         dl {
-            dt { (t!("common-plan")) } dd { (names.in_sentence(&dues::terms(club, membership))) }
+            dt { (t!("common-plan")) } dd { (dues::terms(names, club, membership)) }
             @if !membership.joined_on.is_empty() { dt { (t!("membership-since")) } dd { (date::day(&membership.joined_on)) } }
             @if !membership.last_on.is_empty() { dt { (t!("membership-last-day")) } dd { (date::day(&membership.last_on)) } }
             @if !membership.groups().is_empty() { dt { (t!("membership-groups")) } dd { (membership.groups().join(", ")) } }
@@ -136,6 +137,7 @@ pub(crate) fn invoices(
                 @if !earlier.is_empty() {
                     details { summary { (t!("membership-earlier-ones")) } ul class="rows" { @for one in earlier { (row(one)) } } }
                 }
+                (super::papers::earlier_link(reply))
             }
         }
     }

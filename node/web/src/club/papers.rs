@@ -13,7 +13,7 @@ use dctrl_proto::{
         dctrl_server::Dctrl,
     },
 };
-use dctrl_ui::{club_reader::ClubReader, components::form, csv::Dialect};
+use dctrl_ui::{club_reader::ClubReader, components::form, csv::Dialect, features::dues};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -104,17 +104,35 @@ pub(crate) fn links(invoice: &DuesInvoice) -> Markup {
     }
 }
 
+/// Leads to the invoices before those of this reply, if there are any.
+pub(crate) fn earlier_link(reply: &MembershipReply) -> Markup {
+    html! { @if !reply.next_invoice.is_empty() { p { a href={"/me/papers/earlier/" (reply.next_invoice)} { (t!("papers-earlier-invoices")) } } } }
+}
+
+fn earlier_page(user: &CurrentUser, reply: &MembershipReply) -> Response {
+    let title = t!("papers-earlier-invoices");
+    let main = html! {
+        h1 data-still { (title) }
+        ul class="rows" { @for one in &reply.invoices { li { span class="what" { (dues::period(one)) small { (links(one)) } } span { (dues::billed(one)) } } } }
+        (earlier_link(reply))
+    };
+    user.page(&title, &main)
+}
+
 /// `GET /me/papers/{kind}/{id}`, for a member and for those who may read their personal data.
 async fn of_member(
     user: CurrentUser,
     Path((kind, id)): Path<(String, String)>,
 ) -> Result<Response, ErrorPage> {
-    let member = user.membership(&DuesInvoice::member_in(&id), true).await?;
+    let member = user
+        .call(invoice::request(&id), |api, it| api.get_membership(it))
+        .await?;
     let view = member.view.clone().unwrap_or_default();
     if !view.withheld.is_empty() {
         return Err(not_found(dctrl_ui::text::recorded(&view.withheld)).into());
     }
     let (name, pdf) = match kind.as_str() {
+        "earlier" => return Ok(earlier_page(&user, &member)),
         "invoice" | "receipt" => invoice::download(&user, &member, &id, kind == "receipt")
             .await?
             .map_err(not_found)?,

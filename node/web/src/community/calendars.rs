@@ -237,7 +237,7 @@ async fn create(user: CurrentUser, posted: PostedForm) -> Result<Plan, Refusal> 
     plan.result = html! { section {
         p { (t!("calendars-shown-once")) }
         label { (t!("calendars-address")) input id="calendar-address" readonly value=(url); }
-        div class="acts" { a class="act" href=[webcal] { (t!("calendars-open-in-app")) } }
+        div class="acts" { a class="act second" href=[webcal] { (t!("calendars-open-in-app")) } }
     } };
     Ok(plan.saying(t!("calendars-address-created")))
 }

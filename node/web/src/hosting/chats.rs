@@ -59,6 +59,7 @@ fn add_form(admin: &Admin, service: ChatService, name: &str) -> Markup {
         ChatService::Matrix => html! {
             (input(t!("chats-homeserver"), t!("chats-homeserver-help"), "_server", "text"))
             (input(t!("chats-room"), t!("chats-room-help"), "_room", "text"))
+            label { (t!("chats-user")) " " small { (t!("chats-user-help")) } input name="_user" autocomplete="off" autocapitalize="none"; }
             (input(t!("chats-token"), t!("chats-token-help"), "_secret", "password"))
         },
         ChatService::Discord => input(
@@ -150,7 +151,8 @@ async fn add(admin: Admin, posted: PostedForm) -> Result<Plan, Refusal> {
     let secret = posted.text("_secret");
     let address = match service {
         ChatService::Matrix => {
-            ChatAddress::of_room(posted.text("_server"), posted.text("_room"), secret)?
+            let [server, room, user] = ["_server", "_room", "_user"].map(|it| posted.text(it));
+            ChatAddress::of_room(server, room, user, secret)?
         }
         _ => ChatAddress::of_webhook(secret)?,
     };

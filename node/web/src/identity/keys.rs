@@ -2,6 +2,7 @@
 
 use dctrl_auth::key_code;
 use dctrl_host::clock::now_ms;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     EverydaySet, KeyKind, KeyOrigin, KeyRevoke, Member, MemberKey, Refusal, SiteId,
 };
@@ -168,6 +169,8 @@ fn add_passkey(user: &CurrentUser, then: &str) -> Markup {
         form method="post" action=(signing::PATH) data-new-passkey=(terms) {
             (form::hidden(form::ACTION, "passkey.add")) (form::hidden(form::BODY, "{}")) (form::hidden(form::THEN, then))
             @for name in [form::STAMP, "credential_id", "public", "rp_id"] { (form::hidden(name, "")) }
+            input type="hidden" name="port" value="" disabled[!user.site().service.gateway().has(Change::PasskeysKnowTheirPort)];
+            (form::hidden(form::NUMBER, "port"))
             button class="act second" { (t!("action-passkey-add")) }
         }
     }

@@ -2,7 +2,7 @@
 
 use dctrl_proto::v1::Refusal;
 use dctrl_ui::components::form;
-use dctrl_ui::features::offer;
+use dctrl_ui::features::{names::Names, offer};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -19,7 +19,7 @@ async fn to_answer(user: &CurrentUser) -> Result<Markup, Refusal> {
             @let body = json!({"offer_id": one.id});
             section class="offer" {
                 h2 { (t!("to-do-asks-for-your-consent", name = one.offered_by)) }
-                p { (offer::terms(one)) }
+                p { (offer::terms(&Names::default(), one)) }
                 p class="quiet" { (t!("offers-nothing-changes-unless-you")) " " (t!("offers-end-of-offer")) " " (time::relative(one.expires_at_ms)) "." }
                 div class="acts" {
                     (form::button("offer.accept", &body, &t!("membership-accept-label")))

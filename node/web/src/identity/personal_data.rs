@@ -177,6 +177,7 @@ async fn save(user: CurrentUser, posted: PostedForm) -> Result<Plan, Refusal> {
         &posted,
         &mut details,
     )?;
+    details.check_change(&before, dctrl_host::clock::now_ms())?;
     let details = details.replacing(&before, dctrl_host::clock::now_ms());
     let changed = details.changed_from(&before);
     let details = Some(sealed::seal(&member_id, details, &reply.keepers)?);
@@ -203,6 +204,10 @@ async fn seal_for_program(user: CurrentUser, body: Bytes) -> Result<Response, Pr
         .membership(&member_id, member_id == user.member.id)
         .await?;
     let before = reply.view.and_then(|it| it.details).unwrap_or_default();
+    // Whoever may not read another member's details is taken to write them for the first time.
+    let present = user.membership(&member_id, true).await.ok();
+    let present = present.and_then(|it| it.view?.details).unwrap_or_default();
+    plain.check_change(&present, dctrl_host::clock::now_ms())?;
     plain.remember_address(&before, dctrl_host::clock::now_ms());
     (plain.club_key, plain.mail_salt) = (before.club_key, before.mail_salt);
     let details = sealed::seal(&member_id, plain, &reply.keepers)?;

@@ -148,7 +148,7 @@ async fn invitations(admin: &Admin, people: &People) -> Result<Markup, Refusal> 
             admin.form::<OfferDecline>(json!({"offer_id": one.id, "member_id": one.member_id}));
         let terms = t!(
             "roles-waits-for-their-consent",
-            terms = people.names.in_sentence(&offer::terms(one))
+            terms = offer::terms(&people.names, one)
         );
         table.row([
             people.names.of(&one.member_id).into(),

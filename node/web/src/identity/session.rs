@@ -121,6 +121,11 @@ impl CookieJar {
         .or_else(|| plain.get(headers, name))
     }
 
+    /// The refresh token of the browser's session.
+    pub(crate) fn session(self, headers: &HeaderMap) -> Option<Secret> {
+        self.get(headers, REFRESH)
+    }
+
     /// Stores a session in the browser, or removes it if `tokens` is `None`.
     pub(crate) fn set_session(self, mut response: Response, tokens: Option<&Tokens>) -> Response {
         self.set(&mut response, TOKEN, tokens.map(|tokens| &tokens.token));
@@ -142,7 +147,7 @@ pub(crate) async fn authenticate(
     }
     let jar = CookieJar::of(site, client);
     let Some(refresh) = jar
-        .get(headers, REFRESH)
+        .session(headers)
         .filter(|_| !headers.contains_key(header::AUTHORIZATION))
     else {
         return next.run(request).await;
@@ -183,7 +188,7 @@ async fn sign_out(
 ) -> Response {
     let jar = CookieJar::of(&app.site, client);
     let mut outcome = Ok(());
-    if let Some(refresh) = jar.get(&headers, REFRESH) {
+    if let Some(refresh) = jar.session(&headers) {
         outcome = app.site.sign_in(move |it| it.sign_out(&refresh)).await;
     }
     if let Some(key) = everyday::key_of(jar, &headers) {

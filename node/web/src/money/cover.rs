@@ -29,7 +29,7 @@ pub(super) async fn cards(
         .iter()
         .any(|node| node.operator_id == admin.member.id && node.debt_sats > Sats::ZERO);
     let buttons = html! { @if owes && cover.is_none() { (settle(admin, admin.form::<LightningSettle>(json!({})))) } };
-    let content = html! { div id="lightning" { @for node in &nodes { p { (people.names.in_sentence(&lightning::node(node))) } } } };
+    let content = html! { div id="lightning" { @for node in &nodes { p { (lightning::node(&people.names, node)) } } } };
     Ok(html! {
         @if let Some(it) = cover { (debts(admin, it, people)) }
         @if !nodes.is_empty() { (parts::card(&t!("cover-lightning"), &buttons, &content)) }
@@ -47,7 +47,7 @@ pub(crate) fn settle(admin: &Admin, form: Form) -> Markup {
 }
 
 fn debts(admin: &Admin, it: &Cover, people: &People) -> Markup {
-    let name = |id| people.names.in_sentence(&cover::debtor(id));
+    let name = |id| cover::debtor(&people.names, id);
     let mut table = Table::new(&[
         t!("cover-owed-by"),
         t!("common-for"),
@@ -80,7 +80,7 @@ fn debts(admin: &Admin, it: &Cover, people: &People) -> Markup {
     };
     let content = html! {
         p id="cover" { (cover::summary(it)) }
-        @for alert in cover::alerts(it) { p class="fault" { (people.names.in_sentence(&alert)) } }
+        @for alert in cover::alerts(&people.names, it) { p class="fault" { (alert) } }
         (parts::table_or(&table, ""))
     };
     parts::card(&t!("cover-what-operators-owe"), &buttons, &content)

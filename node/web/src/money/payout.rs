@@ -9,7 +9,7 @@ use dctrl_ui::{
     features::{cover, names::Names},
     format::money,
     table::Table,
-    text::recorded,
+    text::{recorded, recorded_with},
 };
 use maud::{Markup, html};
 use serde_json::json;
@@ -59,7 +59,7 @@ async fn page(admin: Admin, Path(id): Path<String>) -> Result<Response, ErrorPag
         let text = if is_seen {
             t!("payout-bitcoin-network-has-seen")
         } else {
-            names.in_sentence(&recorded(&step.detail))
+            recorded_with(names, &step.detail)
         };
         history.row([admin.time(step.time_ms), text]);
     }
@@ -123,13 +123,13 @@ async fn review(admin: &Admin, payout: &Payout, names: &Names) -> Result<Markup,
                     code { (one.address) }
                     @if let Some(allowed) = known.and_then(|it| it.allowed.as_ref()) { small { (t!("payout-on-list-as", name = allowed.name)) } }
                     @if known.is_some_and(|it| !it.paid_before) { small { (t!("payout-this-address-has-never")) } }
-                    @if let Some(origin) = cover::origin(payout, position) { small { (names.in_sentence(&origin)) } }
+                    @if let Some(origin) = cover::origin(names, payout, position) { small { (origin) } }
                 }
                 span { (money::sats(one.amount_sats)) }
             }
         } }
         (parts::facts(&facts))
-        @for warning in cover::warnings(payout) { p class="fault" { (names.in_sentence(&warning)) } }
+        @for warning in cover::warnings(names, payout) { p class="fault" { (warning) } }
     };
     Ok(parts::card(&t!("payout-what-is-paid"), &html! {}, &content))
 }

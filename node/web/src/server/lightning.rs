@@ -14,7 +14,13 @@ use dctrl_lightning::{
     order::Order,
 };
 use dctrl_proto::v1::{LightningNode, LightningSettle, Sats};
-use dctrl_ui::{components::qr, features::lightning, format::money, parse, text::recorded};
+use dctrl_ui::{
+    components::qr,
+    features::{lightning, names::Names},
+    format::money,
+    parse,
+    text::recorded,
+};
 use maud::{Markup, html};
 use serde_json::json;
 
@@ -88,7 +94,7 @@ async fn show(admin: Admin) -> Result<Response, ErrorPage> {
     let (title, status) = (t!("cover-lightning"), admin.own_status().await?);
     let nodes = admin.records_with_sites(&["lightning."]).await?.lightning;
     if !admin.owns_server() {
-        let content = html! { section { @for node in &nodes { p { (lightning::node(node)) } } p class="quiet" { (only_owner()) } } };
+        let content = html! { section { @for node in &nodes { p { (lightning::node(&Names::default(), node)) } } p class="quiet" { (only_owner()) } } };
         return Ok(admin.show(&title, &html! {}, &content));
     }
     let setup = admin.site().server.lightning();

@@ -15,7 +15,11 @@ use dctrl_workers::sso::{Authorization, Device, Profile, Rejection};
 use maud::{Markup, html};
 use serde_json::json;
 
-use super::{address, parameters};
+use super::{
+    address,
+    again::{self, SignedInAgain},
+    parameters,
+};
 use crate::{
     AppState,
     admin::parts,
@@ -42,9 +46,9 @@ register! {
     section(MyPage::Account, 30, |user| Box::pin(consents(user)));
 }
 
-async fn device(user: &CurrentUser) -> Result<Device, Refusal> {
+async fn device(user: &CurrentUser, again: &SignedInAgain) -> Result<Device, Refusal> {
     let key = user.member.keys.iter().find(|it| it.key == user.key);
-    let mut signed_in_ms = key.map_or(0, |it| it.since_ms);
+    let mut signed_in_ms = key.map_or(0, |it| it.since_ms).max(again.time_ms(user));
     if let Some(id) = &user.session {
         let member_id = user.member.id.clone();
         let overview = user
@@ -71,6 +75,7 @@ async fn authorize(
     Path(site_id): Path<SiteId>,
     params: QueryParams,
     visitor: Visitor,
+    again: SignedInAgain,
 ) -> Result<Response, ErrorPage> {
     let provider = app.site.provider(&site_id)?;
     let request = match provider.authorization(&site_id, &parameters(&params)).await {
@@ -80,14 +85,16 @@ async fn authorize(
     };
     let mut obstacle = "login_required";
     if let Visitor::Member(user) = visitor {
-        let device = device(&user).await?;
+        let device = device(&user, &again).await?;
         let has_consent = provider.has_consent(&request, &device.member_id) && !request.asks_again;
-        obstacle = "consent_required";
-        if has_consent || request.needs_new_sign_in(&device) {
+        let is_recent = !request.needs_new_sign_in(&device);
+        if request.expects_another(&device) || (is_recent && has_consent) {
             match provider.grant(&request, &device, false) {
                 Ok(url) => return Ok(redirect(&url)),
                 Err(_) => obstacle = "interaction_required",
             }
+        } else if is_recent {
+            obstacle = "consent_required";
         }
     }
     if request.is_silent {
@@ -101,7 +108,7 @@ async fn authorize(
     Ok(redirect(&format!("{WAITING}{id}")))
 }
 
-fn waiting(app: &AppState, id: &str) -> Result<Arc<Authorization>, Refusal> {
+pub(super) fn waiting(app: &AppState, id: &str) -> Result<Arc<Authorization>, Refusal> {
     let request = app.sign_on_requests.get_of_anybody(id);
     request.ok_or_else(|| not_found(t!("sso-request-too-old")))
 }
@@ -137,7 +144,11 @@ fn disclosures(request: &Authorization, user: &CurrentUser, profile: &Profile) -
 }
 
 /// It never redirects, because a page's script may have asked for it, or a form may have led here.
-async fn page(user: CurrentUser, Path(id): Path<String>) -> Result<Response, ErrorPage> {
+async fn page(
+    user: CurrentUser,
+    Path(id): Path<String>,
+    again: SignedInAgain,
+) -> Result<Response, ErrorPage> {
     let request = waiting(&user.app, &id)?;
     let (provider, name) = (
         user.site().provider(&request.app.site_id)?,
@@ -145,11 +156,18 @@ async fn page(user: CurrentUser, Path(id): Path<String>) -> Result<Response, Err
     );
     let title = t!("sso-sign-in-to", name = name);
     let button = |class: &str, value: &str, words: String| html! { button class={"act " (class)} name=(ANSWER) value=(value) { (words) } };
-    let content = match provider.preview(&request, &device(&user).await?).await {
+    let back = html! { form method="post" class="acts" { (button("second", "no", t!("sso-back-to", name = name))) } };
+    let device = device(&user, &again).await?;
+    let content = match provider.preview(&request, &device).await {
         Err(refusal) if refusal.code() == RefusalCode::Unavailable => return Err(refusal.into()),
         Err(refusal) => html! {
             p class="fault" role="alert" { (text::refusal(&refusal)) }
-            form method="post" class="acts" { (button("second", "no", t!("sso-back-to", name = name))) }
+            (back)
+        },
+        Ok(_) if request.needs_new_sign_in(&device) => html! {
+            p { (t!("sso-sign-in-again", name = name)) }
+            (again::ways(&user, &id))
+            (back)
         },
         Ok(profile) => {
             let host = request.redirect_url.split('/').nth(2).unwrap_or_default();
@@ -183,12 +201,13 @@ async fn page(user: CurrentUser, Path(id): Path<String>) -> Result<Response, Err
 async fn answer(
     user: CurrentUser,
     Path(id): Path<String>,
+    again: SignedInAgain,
     posted: PostedForm,
 ) -> Result<Response, ErrorPage> {
     let request = waiting(&user.app, &id)?;
     let provider = user.site().provider(&request.app.site_id)?;
     let url = match posted.text(ANSWER) {
-        "yes" => provider.grant(&request, &device(&user).await?, true)?,
+        "yes" => provider.grant(&request, &device(&user, &again).await?, true)?,
         _ => request.refuse("access_denied", ""),
     };
     let title = t!("sso-continue-to", name = request.app.name());

@@ -4,6 +4,7 @@
 
 pub(crate) mod address;
 mod admin;
+pub(crate) mod again;
 pub(crate) mod consent;
 mod endpoints;
 mod logout;

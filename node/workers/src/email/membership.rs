@@ -3,6 +3,7 @@
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::query::EmailContext;
 use dctrl_proto::calendar::Day;
+use dctrl_proto::card;
 use dctrl_proto::v1::{MailKind, MemberId, PersonalDetails};
 use dctrl_ui::{
     features::{dues, membership, names::Names},
@@ -34,6 +35,10 @@ pub(super) fn told(matter: &EmailContext, other_name: Option<String>) -> (String
         club.plan(&matter.mail.about),
     ) {
         (MailKind::Price, _, Some(plan)) => own_page(membership::price_notice(club, plan, &member)),
+        (MailKind::Board, ..) if matter.mail.about == card::DISPUTED => (
+            format!("/desk/books?site={}", matter.mail.site_id),
+            t!("cards-payment-is-disputed"),
+        ),
         (MailKind::Board, Some(it), _) => (
             format!("/desk/members/{}?site={}", it.member_id, it.site_id),
             format!(

@@ -21,7 +21,7 @@ pub struct Device {
     pub key: [u8; 32],
     /// Empty unless they have used a password.
     pub password_session_id: String,
-    /// When they signed in, or 0 if that is not known.
+    /// When they last signed in there, or 0 if that is not known.
     pub signed_in_ms: u64,
 }
 
@@ -73,11 +73,16 @@ impl Authorization {
         self.answer(&[("error", code), ("error_description", description)])
     }
 
-    /// Whether the application wants a newer sign-in than this device has, or another member.
+    /// Whether the application wants a newer sign-in than this device has.
     #[must_use]
     pub fn needs_new_sign_in(&self, device: &Device) -> bool {
         device.signed_in_ms < self.signed_in_ms_min
-            || (self.hinted_member_id.iter()).any(|id| *id != device.member_id)
+    }
+
+    /// Whether the application expects another member than this device's.
+    #[must_use]
+    pub fn expects_another(&self, device: &Device) -> bool {
+        (self.hinted_member_id.iter()).any(|id| *id != device.member_id)
     }
 
     pub(super) fn session(&self, device: &Device) -> SsoSession {
@@ -230,7 +235,7 @@ impl Provider {
         device: &Device,
         consents: bool,
     ) -> Result<String, Refusal> {
-        if request.needs_new_sign_in(device) {
+        if request.needs_new_sign_in(device) || request.expects_another(device) {
             return Ok(request.refuse("login_required", "The member has to sign in anew."));
         }
         let (app, session) = (self.app_of(request)?, request.session(device));

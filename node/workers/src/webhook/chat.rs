@@ -11,11 +11,13 @@ use dctrl_vault::{Asker, Secret, VaultHandle};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use super::{Reply, WebhookClient, reply};
+use super::{Reply, WebhookClient, reply, trouble};
 
 /// Escaping can double a text, and Discord takes 2,000 characters.
 const CHARACTERS_MAX: usize = 900;
 const TOKEN_BYTES_MAX: usize = 500;
+/// Of a homeserver's answer to a login.
+const LOGIN_BYTES_MAX: u64 = 64 << 10;
 
 /// Where a chat's notices go.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -24,6 +26,9 @@ pub struct ChatAddress {
     url: Secret,
     /// Only for Matrix.
     token: Secret,
+    /// The user name and password with which a token has yet to be fetched. They are never stored.
+    #[serde(skip)]
+    login: Option<(String, Secret)>,
 }
 
 fn invalid(message: String) -> Refusal {
@@ -33,6 +38,22 @@ fn invalid(message: String) -> Refusal {
 /// What was pasted, without the spaces, quotes and invisible marks around it.
 fn cleaned(typed: &str) -> &str {
     typed.trim_matches(|it: char| !it.is_ascii_graphic() || "\"'<>`".contains(it))
+}
+
+fn lasting_token(token: &str) -> Result<Secret, Refusal> {
+    let is_plain = token.bytes().all(|it| it.is_ascii_graphic());
+    if !is_plain || !(1..=TOKEN_BYTES_MAX).contains(&token.len()) {
+        return Err(invalid(t!("chat-token-wrong")));
+    }
+    // Matrix Authentication Service gives these to apps such as Element, for five minutes.
+    if token.starts_with("mat_") {
+        return Err(invalid(t!("chat-token-expires")));
+    }
+    Ok(token.into())
+}
+
+fn unreachable(why: &str) -> Refusal {
+    invalid(t!("chat-unreachable", why = dctrl_ui::text::recorded(why)))
 }
 
 impl ChatAddress {
@@ -46,15 +67,16 @@ impl ChatAddress {
         Ok(Self {
             url: url.into(),
             token: Secret::default(),
+            login: None,
         })
     }
 
-    /// The address of a room at Matrix.
+    /// The address of a room at Matrix. `secret` is the password of `user`, or else an access token.
     ///
     /// # Errors
-    /// Which of the three cannot be right.
-    pub fn of_room(server: &str, room: &str, token: &str) -> Result<Self, Refusal> {
-        let (server, room, token) = (cleaned(server), cleaned(room), cleaned(token));
+    /// Which of these cannot be right.
+    pub fn of_room(server: &str, room: &str, user: &str, secret: &str) -> Result<Self, Refusal> {
+        let [server, room, user] = [server, room, user].map(cleaned);
         let scheme = if server.contains("://") {
             ""
         } else {
@@ -67,14 +89,15 @@ impl ChatAddress {
         if !room.starts_with('!') || room.len() > 255 {
             return Err(invalid(t!("chat-room-wrong")));
         }
-        let is_plain = token.bytes().all(|it| it.is_ascii_graphic());
-        if !is_plain || !(1..=TOKEN_BYTES_MAX).contains(&token.len()) {
-            return Err(invalid(t!("chat-token-wrong")));
-        }
+        let (token, login) = match user {
+            "" => (lasting_token(cleaned(secret))?, None),
+            user => (Secret::default(), Some((user.to_owned(), secret.into()))),
+        };
         let room: String = form_urlencoded::byte_serialize(room.as_bytes()).collect();
         Ok(Self {
             url: format!("{server}/_matrix/client/v3/rooms/{room}/send/m.room.message/").into(),
-            token: token.into(),
+            token,
+            login,
         })
     }
 
@@ -162,6 +185,8 @@ impl Chats {
                     "authorization",
                     format!("Bearer {}", address.token.expose()),
                 ),
+                // Without this, it may report success for a message that it has not saved.
+                ChatService::Discord => http.agent(url)?.post(url).query("wait", "true"),
                 _ => http.agent(url)?.post(url),
             };
             reply(
@@ -181,6 +206,40 @@ impl Chats {
         serde_json::from_str(found.await.ok()??.expose()).ok()
     }
 
+    /// Exchanges the password of a Matrix account for a token. One that comes without a refresh token
+    /// does not expire.
+    async fn log_in(&self, address: &mut ChatAddress) -> Result<(), Refusal> {
+        let Some((user, password)) = address.login.take() else {
+            return Ok(());
+        };
+        let (api, _) = (address.url.expose().rsplit_once("/rooms/")).unwrap_or_default();
+        let (http, url) = (self.http.clone(), format!("{api}/login"));
+        let body = json!({
+            "type": "m.login.password",
+            "identifier": {"type": "m.id.user", "user": user},
+            "password": password.expose(),
+            "initial_device_display_name": "DCTRL",
+        });
+        let answer = outside(move || {
+            let request = http.agent(&url)?.post(&url);
+            let request = request.header("content-type", "application/json");
+            let mut answer = request.send(body.to_string()).map_err(|it| trouble(&it))?;
+            let body = answer.body_mut().with_config().limit(LOGIN_BYTES_MAX);
+            let body = body.read_to_vec().map_err(|it| trouble(&it))?;
+            Ok((answer.status().as_u16(), body))
+        });
+        let (code, body) = answer.await?.map_err(unreachable)?;
+        let body: Value = serde_json::from_slice(&body).unwrap_or_default();
+        address.token = match body["access_token"].as_str() {
+            None => return Err(invalid(t!("chat-login-refused", code = code))),
+            Some(_) if !body["expires_in_ms"].is_null() => {
+                return Err(invalid(t!("chat-token-expires")));
+            }
+            Some(token) => lasting_token(token)?,
+        };
+        Ok(())
+    }
+
     /// Posts a first notice, and keeps the address if the chat takes it.
     ///
     /// # Errors
@@ -189,7 +248,7 @@ impl Chats {
         &self,
         site_id: &SiteId,
         service: ChatService,
-        address: ChatAddress,
+        mut address: ChatAddress,
         text: &str,
     ) -> Result<Chat, Refusal> {
         if !self.http.send {
@@ -198,6 +257,7 @@ impl Chats {
         if !self.http.may_go(address.url.expose()) {
             return Err(invalid(t!("chat-address-blocked")));
         }
+        self.log_in(&mut address).await?;
         let (secret_id, value) = (
             hex::encode(dctrl_auth::random::<8>()),
             json!(address).to_string(),
@@ -212,12 +272,7 @@ impl Chats {
                 return Err(invalid(t!("chat-not-in-room")));
             }
             Ok(code) => return Err(invalid(t!("chat-refused", code = code))),
-            Err(why) => {
-                return Err(invalid(t!(
-                    "chat-unreachable",
-                    why = dctrl_ui::text::recorded(why)
-                )));
-            }
+            Err(why) => return Err(unreachable(why)),
         }
         let path = path(site_id, &secret_id);
         let stored = (self.vault).ask(move |kept, now| {
@@ -305,7 +360,8 @@ mod tests {
                 .origin(),
             "https://a.example"
         );
-        let room = ChatAddress::of_room("matrix.example/", " !a/b:example ", "\"syt_1\"").unwrap();
+        let room =
+            ChatAddress::of_room("matrix.example/", " !a/b:example ", "", "\"syt_1\"").unwrap();
         assert_eq!(
             (room.url.expose(), room.token.expose()),
             (
@@ -313,7 +369,7 @@ mod tests {
                 "syt_1"
             )
         );
-        assert!(ChatAddress::of_room("matrix.example", "#general:example", "syt_1").is_err());
-        assert!(ChatAddress::of_room("matrix.example", "!a:example", "a\r\nb: c").is_err());
+        assert!(ChatAddress::of_room("matrix.example", "#general:example", "", "syt_1").is_err());
+        assert!(ChatAddress::of_room("matrix.example", "!a:example", "", "a\r\nb: c").is_err());
     }
 }

@@ -74,6 +74,12 @@ impl Form {
         })
     }
 
+    /// Changes a field that a person cannot type in, as a script does.
+    pub fn set(&mut self, name: &str, value: &str) {
+        let field = self.fields.iter_mut().find(|field| field.name == name);
+        value.clone_into(&mut field.expect("a field of that name").value);
+    }
+
     /// The value of the field with this name, or nothing.
     pub(super) fn value(&self, name: &str) -> &str {
         let field = self.fields.iter().find(|field| field.name == name);

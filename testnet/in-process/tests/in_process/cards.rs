@@ -409,3 +409,23 @@ fn stripes_exports_book_nothing_again_and_its_payout_meets_the_bank_statement() 
         .open("/desk/books")
         .assert_shows("Agrees with the bank");
 }
+
+#[test]
+fn the_board_gets_an_email_about_a_dispute() {
+    let (federation, stripe) = with_cards(without_bitcoin());
+    let operator = federation.operator();
+    operator.cli("members details operator --email board@example.org");
+    let mut alice = federation.user("alice").browser();
+    pay(
+        alice.open("/me/dues").submit("Pay €23.50 by card", &[]),
+        &stripe,
+    );
+    stripe.dispute(&stripe.payments()[0].id);
+    let email = federation
+        .mailbox()
+        .take("board@example.org", "news for the board");
+    assert!(
+        email.to_string().contains("A card payment is disputed"),
+        "{email}"
+    );
+}

@@ -257,7 +257,10 @@ fn a_chat_gets_each_chosen_event_once_and_nothing_that_is_private() {
     admin
         .submit_near("Add Discord", "Connect", &fields)
         .assert_shows("The chat is connected");
-    assert_eq!(receiver.take().line, "POST /api/webhooks/1/very-secret");
+    assert_eq!(
+        receiver.take().line,
+        "POST /api/webhooks/1/very-secret?wait=true"
+    );
     snapshot!("admin_chats", admin);
 
     admin
@@ -287,7 +290,7 @@ fn a_notice_waits_for_a_chat_that_is_down_and_matrix_gets_it_under_its_own_id() 
             ("Name", "a"),
             ("Homeserver", &*server),
             ("Room ID", room),
-            ("Access token", "syt_1"),
+            ("Password or", "syt_1"),
             ("A member writes", "yes"),
         ]
     };
@@ -332,4 +335,46 @@ fn a_notice_waits_for_a_chat_that_is_down_and_matrix_gets_it_under_its_own_id() 
     admin
         .submit("Remove", &[])
         .assert_shows("its address is deleted");
+}
+
+#[test]
+fn matrix_gives_a_lasting_token_for_a_password_and_the_board_hears_at_once_when_it_ends() {
+    let receiver = Receiver::start();
+    let federation = start(receiver.settings());
+    let (operator, server) = (federation.operator(), receiver.url("/"));
+    operator.cli("members details operator --email board@example.org");
+    let fields = |user, secret| {
+        [
+            ("Name", "a"),
+            ("Homeserver", &*server),
+            ("Room ID", "!room:example.org"),
+            ("User name", user),
+            ("Password or", secret),
+            ("A member writes", "yes"),
+        ]
+    };
+    let mut admin = operator.browser();
+    admin
+        .open("/desk/chats")
+        .submit("Connect", &fields("", "mat_1"))
+        .assert_shows("would soon expire");
+    admin
+        .submit("Connect", &fields("bot", "grün & <rot>"))
+        .assert_shows("refused the login");
+    let login = receiver.take();
+    let asked: Value = serde_json::from_str(&login.body).unwrap();
+    assert_eq!(login.line, "POST /_matrix/client/v3/login");
+    assert!(asked["password"] == "grün & <rot>" && asked["refresh_token"].is_null());
+
+    receiver.reply_with(r#"{"access_token": "mct_1"}"#);
+    admin.submit("Connect", &fields("bot", "grün & <rot>"));
+    assert_eq!(
+        [0; 2].map(|_| receiver.take().authorization),
+        ["", "Bearer mct_1"]
+    );
+    receiver.answer_with(401);
+    operator.cli("messages post alpha Hello");
+    admin.wait_for("Paused (the chat refuses its token");
+    let email = federation.mailbox().take("board@example.org", "webhook");
+    assert!(email.to_string().contains("add it again"), "{email}");
 }

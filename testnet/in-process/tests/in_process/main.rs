@@ -20,6 +20,7 @@ mod club;
 mod commands;
 mod community;
 mod contracts;
+mod defaults;
 mod doors;
 mod everyday;
 mod feeds;

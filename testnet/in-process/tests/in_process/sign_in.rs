@@ -146,15 +146,18 @@ fn ten_wrong_passwords_lock_an_account_until_its_password_is_reset() {
     let (rest, huge) = (federation.rest(), "x".repeat(1 << 20));
     let names = ["alice", "alice@example.org"].repeat(5);
     for (guess, alice) in ["", &huge].into_iter().chain(["hunter2"; 8]).zip(names) {
-        for member_id in [alice, "nobody", "nobody@example.org"] {
+        for member_id in [alice, "nobody"] {
             let refused = try_password(&rest, member_id, guess);
             assert_eq!(refused.field("rule"), "password.wrong");
         }
     }
+    // The answer reveals neither who has an account, nor which names belong together.
+    for typed in ["alice", "alice@example.org"].repeat(5) {
+        assert_eq!(try_password(&rest, typed, PASSWORD).status, 401);
+    }
     let locked = try_password(&rest, "alice", PASSWORD);
     assert_eq!(locked.status, 429);
-    // The answer does not reveal who has an account.
-    for other in ["nobody", "alice@example.org", "nobody@example.org"] {
+    for other in ["nobody", "alice@example.org"] {
         assert_eq!(locked.body, try_password(&rest, other, PASSWORD).body);
     }
 

@@ -1,6 +1,7 @@
 //! Single sign-on, with the test as the application. Real ones are in the system tests and the journey.
 
 mod addresses;
+mod again;
 mod refusals;
 
 use std::collections::BTreeMap;

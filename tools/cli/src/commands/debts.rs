@@ -2,7 +2,7 @@
 
 use clap::Subcommand;
 use dctrl_proto::v1::{Cover, GetBalancesRequest, Sats};
-use dctrl_ui::features::cover;
+use dctrl_ui::features::{cover, names::Names};
 use dctrl_ui::table::Table;
 use dctrl_ui::terminal::text::{grouped, plain};
 
@@ -53,7 +53,7 @@ fn human(it: &Cover) -> String {
     for debt in &it.debts {
         let limit = debt.limit_sats.filter(|_| it.limited);
         table.row([
-            cover::debtor(&debt.operator_id),
+            cover::debtor(&Names::default(), &debt.operator_id),
             number(debt.cash_sats),
             number(debt.lightning_sats.saturating_add(debt.held_sats)),
             number(debt.credit_sats),
@@ -61,7 +61,9 @@ fn human(it: &Cover) -> String {
             limit.map_or_else(|| "none".to_owned(), number),
         ]);
     }
-    let upgrading = cover::alerts(it).into_iter().filter(|_| it.upgrading);
+    let upgrading = cover::alerts(&Names::default(), it)
+        .into_iter()
+        .filter(|_| it.upgrading);
     let lines = upgrading
         .chain([cover::summary(it)])
         .map(|line| plain(&line) + "\n");

@@ -11,6 +11,7 @@ use dctrl_proto::v1::{
     Club, DuesInvoice, DuesPay, DuesTransfer, MemberId, MembershipReply, MembershipView, Sats,
     SiteId,
 };
+use dctrl_ui::features::names::Names;
 use dctrl_ui::table::Table;
 use dctrl_ui::{
     features::dues,
@@ -189,7 +190,7 @@ async fn pdf(
             "name the invoice by its id, such as lab-1.0001, which `dctrl dues show MEMBER` lists",
         ));
     }
-    let member = clubs::membership(context, &DuesInvoice::member_in(id), true).await?;
+    let member = clubs::ask_membership(context, dctrl_documents::invoice::request(id)).await?;
     let paper = dctrl_documents::invoice::download(context, &member, id, is_receipt).await?;
     let (name, bytes) = paper.map_err(|why| Failure::not_found("dues.invoice", why))?;
     let details = member.view.and_then(|it| it.details).unwrap_or_default();
@@ -248,7 +249,7 @@ fn one(reply: &MembershipReply) -> String {
             "standing",
             format!("{}. {} {}", dues::status(it).word, it.cause, it.paused),
         ),
-        ("terms", dues::terms(&club, it)),
+        ("terms", dues::terms(&Names::default(), &club, it)),
         ("joined", it.joined_on.clone()),
         ("last day", it.last_on.clone()),
         ("reference", it.reference()),
@@ -299,7 +300,7 @@ fn list(club: &Club, all: &[MembershipView]) -> String {
                 .first()
                 .map_or("-", |first| &first.pay_by)
                 .to_owned(),
-            dues::terms(club, &one),
+            dues::terms(&Names::default(), club, &one),
         ]);
     }
     table.to_string()

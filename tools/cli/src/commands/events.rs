@@ -4,6 +4,7 @@ use std::ops::ControlFlow;
 
 use clap::Args;
 use dctrl_proto::v1::{BusBody, GetStatusRequest, Payment, Refund, TabView, bus_body::Event};
+use dctrl_ui::features::names::Names;
 use dctrl_ui::{
     features::program::{health, state},
     terminal::{
@@ -158,7 +159,7 @@ pub(super) fn what(body: &BusBody) -> String {
         Event::LightningNode(one) => one
             .node
             .iter()
-            .map(dctrl_ui::features::lightning::node)
+            .map(|it| dctrl_ui::features::lightning::node(&Names::default(), it))
             .collect(),
         Event::Program(one) if !one.removed => format!("{} {} {}", one.site_id, one.id, state(one)),
         Event::Addon(one) if !one.removed => format!("{} {} {}", one.site_id, one.id, health(one)),

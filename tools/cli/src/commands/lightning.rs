@@ -5,7 +5,10 @@ mod top_up;
 
 use clap::Subcommand;
 use dctrl_proto::v1::{LightningInvoice, LightningNode, LightningProve, bus_body::Event};
-use dctrl_ui::{features::lightning as words, terminal::safe::printable};
+use dctrl_ui::{
+    features::{lightning as words, names::Names},
+    terminal::safe::printable,
+};
 use serde::Serialize;
 
 use crate::{
@@ -96,7 +99,7 @@ fn list(known: &Known) -> String {
     let lines = known
         .nodes
         .iter()
-        .map(words::node)
+        .map(|it| words::node(&Names::default(), it))
         .chain(known.invoices.iter().map(line));
     let text: String = lines.map(|line| printable(&line) + "\n").collect();
     if text.is_empty() {

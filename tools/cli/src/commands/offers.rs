@@ -3,7 +3,7 @@
 use clap::Subcommand;
 use dctrl_proto::v1::Offer;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_ui::features::offer;
+use dctrl_ui::features::{names::Names, offer};
 use dctrl_ui::terminal::{
     safe::printable,
     text::{plain, time},
@@ -60,6 +60,6 @@ pub(super) fn line(it: &Offer) -> String {
         "{} by {}, {state}: {}",
         it.id,
         it.offered_by,
-        plain(&offer::terms(it))
+        plain(&offer::terms(&Names::default(), it))
     )
 }

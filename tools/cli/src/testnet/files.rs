@@ -108,7 +108,7 @@ fn node_settings(plan: &Plan, node: &NodePlan) -> anyhow::Result<String> {
     let others: Vec<String> = others.map(NodePlan::pages_url).collect();
     Ok(format!(
         "genesis = \"../genesis.json\"\nkey = \"node.key\"\ndata = \"data\"\n\n\
-         [gossip]\nlisten = {}\n\n[bus]\nlisten = {}\ndoor = {}\n\n[api]\nlisten = {}\nreaders = \"known\"\n\n\
+         [gossip]\nlisten = {}\n\n[bus]\nlisten = {}\ndoor = {}\n\n[api]\nlisten = {}\n\n\
          [web]\nlisten = {}\nothers = {}\n\n[vault]\nfile = \"vault\"\nkey_file = \"vault.key\"\n\n\
          [partners]\nlisten = {}\n\n{}[log]\ndir = \"log\"\n",
         quoted(&node.gossip()),

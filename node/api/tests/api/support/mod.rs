@@ -152,7 +152,7 @@ impl TestNode {
             access: if closed {
                 Access::Public
             } else {
-                Access::Records
+                Access::Everything
             },
         };
         let (stop, stopped) = oneshot::channel::<()>();

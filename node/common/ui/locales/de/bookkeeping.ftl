@@ -55,6 +55,7 @@ documents-annual-report = Jahresbericht { $year }
 documents-as-of = { $club }, Stand: { $day }
 documents-payment-back = Zahlung zurückgebucht
 papers-invoice-pdf = Rechnung (PDF)
+papers-earlier-invoices = Frühere Rechnungen
 papers-receipt-pdf = Quittung (PDF)
 papers-annual-report-pdf = Jahresbericht (PDF)
 papers-books-for-tax-adviser = Buchungen für die Steuerberatung (CSV)

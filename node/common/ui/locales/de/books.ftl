@@ -294,6 +294,7 @@ field-Invoicing-account_holder = Kontoinhaber
 
 refusal-books-amount = Das passt nicht zu dem Betrag, den die Bank gebucht hat.
 refusal-books-attachment = Ein Beleg ist ein Foto oder eine PDF-Datei mit höchstens 8 MiB.
+refusal-books-category = Diese Kategorie für Ausgaben hat der Verein nicht.
 refusal-books-clock = Die Uhr des Servers ist gesprungen. Wer ihn betreibt, muss die Zeit bestätigen.
 refusal-books-closed = Diese Zeile gehört zu einem abgeschlossenen Jahr und bleibt daher. Du kannst sie trotzdem neu zuordnen.
 refusal-books-days = Gib 1 bis 400 Salden auf einmal an.

@@ -32,6 +32,7 @@ cards-saved-count = Gespeicherte Karten
 cards-read-from-stripe = Folgt von selbst deinem Konto bei Stripe.
 cards-top-ups-need-balances = Mitglieder können mit Karte aufladen, sobald ein Admin Guthaben eingeschaltet hat.
 cards-in-books = Erstatte Zahlungen und beantworte Anfechtungen im Dashboard von Stripe. Die Buchhaltung folgt von selbst, im Konto „Stripe“.
+cards-payment-is-disputed = Eine Kartenzahlung wurde angefochten, und Stripe hat das Geld zurückgebucht. Um es zu behalten, antworte im Dashboard von Stripe vor der dort genannten Frist.
 cards-open-books = Buchhaltung öffnen
 cards-failures = Gescheiterte Abbuchungen
 cards-no-failures = Bei keiner offenen Rechnung ist eine Abbuchung gescheitert.

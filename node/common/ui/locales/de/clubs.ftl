@@ -335,10 +335,10 @@ recorded-membership-mistake = Das wurde versehentlich importiert.
 
 recorded-need-custodian = Für { $count } der Mitglieder hat kein Datenverwahrer die Schlüssel zu den persönlichen Daten. Ein früherer Datenverwahrer übergibt sie, sobald er mit entsiegeltem Tresor läuft.
 recorded-need-applies = { $id } beantragt die Mitgliedschaft.
-recorded-need-check-address = { $id } kann sich erst wieder per E-Mail anmelden, wenn du die Adresse geprüft hast.
-recorded-need-mail-came-back = Eine E-Mail an { $id } kam zurück. Es gehen keine mehr hinaus, bis die Angaben neu gespeichert sind.
+recorded-need-check-address = { $member_id } kann sich erst wieder per E-Mail anmelden, wenn du die Adresse geprüft hast.
+recorded-need-mail-came-back = Eine E-Mail an { $member_id } kam zurück. Es gehen keine mehr hinaus, bis die Angaben neu gespeichert sind.
 recorded-need-disputed = Gegen Rechnung { $id } gibt es einen Widerspruch.
 recorded-need-paused = Rechnung { $id } ruht. { $why }
-recorded-need-next-invoice = Die nächste Rechnung für { $id } wartet. { $why }
+recorded-need-next-invoice = Die nächste Rechnung für { $member_id } wartet. { $why }
 to-do-own-address = Trage deine E-Mail-Adresse ein
 to-do-own-address-why = Ohne sie erfährst du nichts von Anträgen und Kündigungen.

@@ -35,6 +35,7 @@ member-event-details = { $count ->
     *[other] Geändert: { $names }.
     }
 member-event-groups = Die Gruppen wurden geändert.
+member-event-disputed = Einspruch gegen die Rechnung ab { $from }.
 member-event-merged = Eine Dublette wurde mit diesem Eintrag zusammengeführt.
 member-event-duplicate = Der Vorstand hat einen zweiten Eintrag dieser Person mit ihrem ersten zusammengeführt. Um ihn zu nutzen, meldet sie sich ab und mit dessen E-Mail-Adresse wieder an.
 member-event-erasure-asked = Löschung der Daten nach der Mitgliedschaft verlangt.

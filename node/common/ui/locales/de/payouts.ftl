@@ -221,9 +221,9 @@ refusal-psbt-version = Reiche das PSBT in Version 0 ein.
 ## Recorded: the steps of a payout, and what it waits for
 
 recorded-payout-proposed = Vorgeschlagen; die Transaktion steht fest.
-recorded-payout-approves = { $id } stimmt zu.
-recorded-payout-rejects = { $id } lehnt ab: { $reason }
-recorded-payout-signed = Signiert von { $names }: Version { $version }.
+recorded-payout-approves = { $member_id } stimmt zu.
+recorded-payout-rejects = { $member_id } lehnt ab: { $reason }
+recorded-payout-signed = Signiert von { $member_ids }: Version { $version }.
 recorded-payout-fee = Version { $version } zahlt { $sats } Sats Gebühr.
 recorded-payout-taken-back = Zurückgenommen: { $reason }
 recorded-payout-version-takes-back = Version { $version } holt alles zurück: { $reason }

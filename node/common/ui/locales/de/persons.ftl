@@ -597,6 +597,8 @@ recorded-details-too-long =
        *[other] Die Angabe
     } darf höchstens { $most } Bytes lang sein.
 recorded-details-no-mail = „{ $typed }“ ist keine E-Mail-Adresse wie bob@example.org.
+recorded-details-no-name = Der Name darf nicht leer sein.
+recorded-details-unborn = Das Geburtsdatum darf nicht in der Zukunft liegen.
 recorded-details-no-day = „{ $typed }“ ist kein Datum wie 1990-02-28.
 recorded-details-iban = Die IBAN „{ $typed }“ enthält einen Tippfehler.
 recorded-details-mandate-iban = Für ein Mandat braucht es eine IBAN.

@@ -32,6 +32,7 @@ storage-full = Der Speicher ist voll oder nimmt keine Datei dieser Größe an.
 storage-failed = Der Speicher meldet einen Fehler.
 storage-unknown-answer = Diese Adresse führt nicht zu dieser Art von Speicher. Nextcloud zeigt seine WebDAV-Adresse in den Dateieinstellungen.
 storage-bad-address = Schreib die Adresse als https://HOST/ORDNER, ohne Passwort und Fragezeichen. Nextcloud zeigt seine WebDAV-Adresse in den Dateieinstellungen.
+storage-needs-tls = Diese Adresse würde das Passwort unverschlüsselt senden. Nimm eine, die mit https:// beginnt, oder binde den Speicher als Ordner ein.
 storage-unreachable = Der Speicher unter { $host } ist nicht erreichbar: { $why }
 storage-relative-folder = Schreib den ganzen Pfad des Ordners, etwa /mnt/usb/club.
 storage-copy-differs = Der Speicher hat nicht die Datei zurückgegeben, die er bekommen hat.

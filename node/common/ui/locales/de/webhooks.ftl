@@ -55,6 +55,7 @@ refusal-webhook-url = Die URL muss mit https:// und einem Host beginnen und darf
 
 recorded-webhook-paused = Der Webhook { $id } von { $site_id } ist angehalten: { $why }. Seine Ereignisse warten.
 recorded-webhook-answers = der Empfänger antwortet mit { $code }
+recorded-webhook-token-refused = der Chat lehnt sein Token ab, also entferne den Chat und füge ihn neu hinzu
 recorded-webhook-unreachable = der Empfänger ist nicht erreichbar
 recorded-webhook-slow = der Empfänger hat 15 Sekunden lang nicht geantwortet
 recorded-webhook-certificate = Zertifikat oder TLS des Empfängers sind nicht in Ordnung

@@ -55,6 +55,7 @@ documents-annual-report = Annual report { $year }
 documents-as-of = { $club }, as of { $day }
 documents-payment-back = Payment taken back
 papers-invoice-pdf = Invoice (PDF)
+papers-earlier-invoices = Earlier invoices
 papers-receipt-pdf = Receipt (PDF)
 papers-annual-report-pdf = Annual report (PDF)
 papers-books-for-tax-adviser = Books for a tax adviser (CSV)

@@ -32,6 +32,7 @@ cards-saved-count = Saved cards
 cards-read-from-stripe = Follows your Stripe account by itself.
 cards-top-ups-need-balances = Members can top up by card once an admin has switched on balances.
 cards-in-books = To refund a payment or to answer a dispute, use Stripe's dashboard. The books follow by themselves, in the account “Stripe”.
+cards-payment-is-disputed = A card payment is disputed, and Stripe has taken the money back. To keep it, answer in Stripe's dashboard before the deadline that is named there.
 cards-open-books = Open the books
 cards-failures = Failed charges
 cards-no-failures = No charge of an open invoice has failed.

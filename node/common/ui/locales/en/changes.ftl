@@ -87,4 +87,4 @@ recorded-earlier-payment-covers = An earlier payment covers it.
 recorded-membership-is-paused = The membership is paused.
 recorded-payment-was-moved = A payment was moved or corrected.
 recorded-choose-day-between = Choose a day from { $first_day } to { $last_day }.
-recorded-asks-for-erasure = { $id } has left and asks you to erase their data.
+recorded-asks-for-erasure = { $member_id } has left and asks you to erase their data.

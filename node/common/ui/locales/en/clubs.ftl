@@ -253,11 +253,11 @@ recorded-membership-mistake = It was imported by mistake.
 
 recorded-need-custodian = No data custodian has the keys to the personal data of { $count } of the members. A former one hands them over while it runs with its vault unsealed.
 recorded-need-applies = { $id } applies.
-recorded-need-check-address = { $id } cannot sign in by email until you have checked their address.
-recorded-need-mail-came-back = Mail to { $id } has come back: they get none until their details are saved again.
+recorded-need-check-address = { $member_id } cannot sign in by email until you have checked their address.
+recorded-need-mail-came-back = Mail to { $member_id } has come back: they get none until their details are saved again.
 recorded-need-disputed = Invoice { $id } is disputed.
 recorded-need-paused = Invoice { $id } is paused. { $why }
-recorded-need-next-invoice = The next invoice of { $id } waits. { $why }
+recorded-need-next-invoice = The next invoice of { $member_id } waits. { $why }
 
 ## A member's copy of their data
 

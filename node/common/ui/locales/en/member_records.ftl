@@ -35,6 +35,7 @@ member-event-details = { $count ->
     *[other] Changed: { $names }.
     }
 member-event-groups = The groups were changed.
+member-event-disputed = Objected to the invoice from { $from }.
 member-event-merged = A duplicate was merged into this entry.
 member-event-duplicate = The board has merged a second entry for this person into their first one. To use that, sign out and sign in again with its email address.
 member-event-erasure-asked = Asked for their data to be erased after the membership.

@@ -143,9 +143,9 @@ email-kind-approval =
 ## Recorded: the steps of a payout, and what it waits for
 
 recorded-payout-proposed = Proposed; the transaction is fixed.
-recorded-payout-approves = { $id } approves.
-recorded-payout-rejects = { $id } rejects: { $reason }
-recorded-payout-signed = Signed by { $names }: version { $version }.
+recorded-payout-approves = { $member_id } approves.
+recorded-payout-rejects = { $member_id } rejects: { $reason }
+recorded-payout-signed = Signed by { $member_ids }: version { $version }.
 recorded-payout-fee = Version { $version } pays { $sats } sats of fee.
 recorded-payout-taken-back = Taken back: { $reason }
 recorded-payout-version-takes-back = Version { $version } takes everything back: { $reason }

@@ -35,6 +35,8 @@ refusal-person-password = Erasing also removes the ways to sign in by email and 
 
 recorded-details-too-long = The { $id } can have { $most } bytes at most.
 recorded-details-no-mail = "{ $typed }" is no mail address, such as bob@example.org.
+recorded-details-no-name = The name cannot be left empty.
+recorded-details-unborn = The date of birth cannot be in the future.
 recorded-details-no-day = "{ $typed }" is no day, such as 1990-02-28.
 recorded-details-iban = The IBAN "{ $typed }" is mistyped.
 recorded-details-mandate-iban = A mandate needs an IBAN.

@@ -32,6 +32,7 @@ storage-full = The storage is full, or does not take a file of this size.
 storage-failed = The storage reports an error.
 storage-unknown-answer = This address does not lead to that kind of storage. Nextcloud shows its WebDAV address under Files settings.
 storage-bad-address = Write the address as https://HOST/FOLDER, without a password or a question mark. Nextcloud shows its WebDAV address under Files settings.
+storage-needs-tls = This address would send the password unencrypted. Use one that begins with https://, or mount the storage as a folder.
 storage-unreachable = The storage at { $host } cannot be reached: { $why }
 storage-relative-folder = Write the folder's full path, such as /mnt/usb/club.
 storage-copy-differs = The storage did not give back the file that it was sent.

@@ -35,6 +35,7 @@ email-kind-webhook =
 
 recorded-webhook-paused = The webhook { $id } of { $site_id } is paused: { $why }. Its events wait.
 recorded-webhook-answers = the receiver answers { $code }
+recorded-webhook-token-refused = the chat refuses its token, so remove the chat and add it again
 recorded-webhook-unreachable = the receiver cannot be reached
 recorded-webhook-slow = the receiver has not answered in 15 seconds
 recorded-webhook-certificate = the receiver's certificate or TLS is not good

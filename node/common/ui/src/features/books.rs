@@ -2,18 +2,11 @@
 
 use dctrl_proto::account::books;
 use dctrl_proto::books::{CASH, MAIN};
-use dctrl_proto::v1::{
-    BookAccount, BookCategory, BookDay, BookLine, BookPart, BookPurpose, BookSettings, Club,
-};
+use dctrl_proto::v1::{BookAccount, BookDay, BookLine, BookPart, BookPurpose, BookSettings, Club};
 
 use super::names::Names;
 use crate::format::{date, money};
 use crate::text;
-
-/// The categories that a club starts with.
-const EXPENSES: &str = "rent utilities internet insurance tools supplies goods events \
-    administration bank-fees other-expenses";
-const INCOME: &str = "courses grants cash-sales interest other-income";
 
 /// A club's settings, with the accounts that every club has, and the usual categories if it has none.
 #[must_use]
@@ -27,17 +20,7 @@ pub fn completed(mut settings: BookSettings) -> BookSettings {
             settings.accounts.insert(0, account);
         }
     }
-    if settings.categories.is_empty() {
-        for (ids, is_income) in [(INCOME, true), (EXPENSES, false)] {
-            let category = |id: &str| BookCategory {
-                id: id.to_owned(),
-                is_income,
-                ..BookCategory::default()
-            };
-            settings.categories.extend(ids.split(' ').map(category));
-        }
-    }
-    settings
+    settings.with_categories()
 }
 
 fn own_or_standard(own: Option<&String>, set: &str, id: &str) -> String {

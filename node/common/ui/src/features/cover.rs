@@ -4,14 +4,15 @@ use dctrl_proto::v1::{
     Cover, MemberId, OperatorDebt, Payout, PayoutFunds, PayoutReply, Sats, SignedSats,
 };
 
+use super::names::Names;
 use crate::format::money::sats;
 
 /// What people call the owner of a debt.
 #[must_use]
-pub fn debtor(operator_id: &MemberId) -> String {
+pub fn debtor(names: &Names, operator_id: &MemberId) -> String {
     match operator_id.as_str() {
         "" => t!("cover-federations-staff"),
-        id => id.to_owned(),
+        _ => names.of(operator_id).to_owned(),
     }
 }
 
@@ -64,17 +65,20 @@ pub fn parts(debt: &OperatorDebt) -> String {
 
 /// What needs somebody's attention.
 #[must_use]
-pub fn alerts(cover: &Cover) -> Vec<String> {
+pub fn alerts(names: &Names, cover: &Cover) -> Vec<String> {
     let unswept = (cover.unswept_sats.0 > 0).then(|| {
         t!(
             "cover-are-still-in-earlier",
             sats = sats(cover.unswept_sats)
         )
     });
-    unswept.into_iter().chain(debt_alerts(cover)).collect()
+    unswept
+        .into_iter()
+        .chain(debt_alerts(names, cover))
+        .collect()
 }
 
-fn debt_alerts(cover: &Cover) -> Vec<String> {
+fn debt_alerts(names: &Names, cover: &Cover) -> Vec<String> {
     if !cover.limited {
         return Vec::new();
     }
@@ -88,7 +92,7 @@ fn debt_alerts(cover: &Cover) -> Vec<String> {
     let near_limit = cover.debts.iter().filter_map(|debt| {
         let (total, limit) = (debt.total_sats(), debt.limit_sats?);
         (total > Sats::ZERO && debt.room_sats() <= limit / 5).then(|| {
-            let (who, parts, limit) = (debtor(&debt.operator_id), parts(debt), sats(limit));
+            let (who, parts, limit) = (debtor(names, &debt.operator_id), parts(debt), sats(limit));
             t!(
                 "cover-debt-of-is-limit",
                 who = who,
@@ -103,10 +107,10 @@ fn debt_alerts(cover: &Cover) -> Vec<String> {
 
 /// Whose money the recipient at this position gets, and where it came from.
 #[must_use]
-pub fn origin(payout: &Payout, position: usize) -> Option<String> {
+pub fn origin(names: &Names, payout: &Payout, position: usize) -> Option<String> {
     let funds = payout.cover.as_ref()?.funds.get(position)?;
     let account = payout.accounts.get(position)?;
-    let (who, home) = (&funds.member_id, &funds.home_site_id);
+    let (who, home) = (names.of(&funds.member_id), &funds.home_site_id);
     let whose = match account.split(':').nth(1).unwrap_or_default() {
         "refund" if who.is_empty() => t!("cover-guests-refund"),
         "refund" if home.is_empty() => t!("cover-refund-for", who = who),
@@ -114,13 +118,13 @@ pub fn origin(payout: &Payout, position: usize) -> Option<String> {
         "share" => t!("cover-shares-of", who = who),
         _ => return Some(t!("cover-owed-to-partner-federation")),
     };
-    let source = unbacked(funds).unwrap_or_else(|| t!("cover-all-of-it-was"));
+    let source = unbacked(names, funds).unwrap_or_else(|| t!("cover-all-of-it-was"));
     Some(format!("{whose}. {source}"))
 }
 
-fn unbacked(funds: &PayoutFunds) -> Option<String> {
+fn unbacked(names: &Names, funds: &PayoutFunds) -> Option<String> {
     let all = funds.unbacked.iter().map(|part| {
-        let (amount, who) = (sats(part.sats), debtor(&part.operator_id));
+        let (amount, who) = (sats(part.sats), debtor(names, &part.operator_id));
         if part.credit {
             t!("cover-never-reached-wallet-it", amount = amount, who = who)
         } else {
@@ -151,7 +155,7 @@ pub fn change(payout: &Payout) -> String {
 
 /// What a copayer should think twice about.
 #[must_use]
-pub fn warnings(payout: &Payout) -> Vec<String> {
+pub fn warnings(names: &Names, payout: &Payout) -> Vec<String> {
     let Some(cover) = &payout.cover else {
         return Vec::new();
     };
@@ -161,9 +165,12 @@ pub fn warnings(payout: &Payout) -> Vec<String> {
         all.push(t!("cover-afterwards-wallet-lacks-to", lacks = lacks));
     }
     for funds in &cover.funds {
-        all.extend(unbacked(funds));
+        all.extend(unbacked(names, funds));
         if funds.inactive {
-            all.push(t!("cover-is-suspended-or-has", member = funds.member_id));
+            all.push(t!(
+                "cover-is-suspended-or-has",
+                member = names.of(&funds.member_id)
+            ));
         }
     }
     all

@@ -104,7 +104,7 @@ pub fn lines_with_names(
         Some(Kind::Partner(it)) => crate::features::partner::agree(it),
         Some(Kind::DebtLimit(it)) => vec![t!(
             "decisions-limit-on-what-may",
-            operator = crate::features::cover::debtor(&names.of(&it.operator_id).into()),
+            operator = crate::features::cover::debtor(names, &it.operator_id),
             sats_max = crate::format::money::sats(it.sats_max)
         )],
         Some(Kind::Release(it)) => {

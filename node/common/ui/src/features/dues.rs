@@ -6,6 +6,7 @@ use dctrl_proto::v1::{
     Membership, Sats, Standing,
 };
 
+use super::names::Names;
 use crate::{
     components::stage::{Stage, Step},
     format::{date, money},
@@ -112,15 +113,16 @@ pub fn plan(club: &Club, plan: &DuesPlan) -> String {
 
 /// What a membership costs, or who pays for it.
 #[must_use]
-pub fn terms(club: &Club, membership: &Membership) -> String {
+pub fn terms(names: &Names, club: &Club, membership: &Membership) -> String {
     let terms = membership.terms.clone().unwrap_or_default();
+    let family = Vec::from_iter(membership.family.iter().map(|id| names.of(id)));
     let parts = [
         club.plan(&terms.plan_id).map(|it| plan(club, it)),
-        (!terms.payer_id.is_empty()).then(|| t!("dues-paid-by", payer = terms.payer_id)),
+        (!terms.payer_id.is_empty()).then(|| t!("dues-paid-by", payer = names.of(&terms.payer_id))),
         (terms.reduction_percent > 0)
             .then(|| t!("dues-less", reduction_percent = terms.reduction_percent)),
         (!membership.family.is_empty())
-            .then(|| t!("dues-also-pays-for", family = membership.family.join(", "))),
+            .then(|| t!("dues-also-pays-for", family = family.join(", "))),
         (terms.chosen_amount > 0)
             .then(|| t!("price-chosen", amount = amount(club, terms.chosen_amount))),
         terms.by_biller.then(|| t!("dues-collected-by-biller")),

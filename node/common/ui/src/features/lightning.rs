@@ -4,6 +4,7 @@ use dctrl_proto::v1::{
     InvoiceState, LightningInvoice, LightningNode, LightningTerms, Sats, SiteId,
 };
 
+use super::names::Names;
 use crate::{format::money::sats, text::recorded};
 
 fn purposes(sites: &[SiteId]) -> String {
@@ -31,13 +32,13 @@ pub fn terms(it: &LightningTerms) -> String {
 
 /// Describes a Lightning node's state.
 #[must_use]
-pub fn node(it: &LightningNode) -> String {
+pub fn node(names: &Names, it: &LightningNode) -> String {
     let takes = match it.inbound_sats.min(it.room_sats()) {
         Sats::ZERO => t!("lightning-nothing-now"),
         most => t!("lightning-payments-up-to", most = sats(most)),
     };
     let (owed, most) = (sats(it.debt_sats), sats(it.debt_sats_max));
-    let (name, operator, purposes) = (&it.id, &it.operator_id, purposes(&it.sites));
+    let (name, operator, purposes) = (&it.id, names.of(&it.operator_id), purposes(&it.sites));
     t!(
         "lightning-node-takes-for-owed",
         name = name,

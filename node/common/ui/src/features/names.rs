@@ -49,20 +49,6 @@ impl Names {
         Self(named.filter(|(_, name)| !name.is_empty()).collect())
     }
 
-    /// A sentence from the ledger, with each known id replaced by the name.
-    #[must_use]
-    pub fn in_sentence(&self, sentence: &str) -> String {
-        let is_in_id = |one: char| one.is_alphanumeric() || one == '-';
-        let pieces = sentence.split_inclusive(|one| !is_in_id(one));
-        pieces
-            .map(|piece| {
-                let word = piece.trim_end_matches(|one| !is_in_id(one));
-                let name = self.0.get(word).map_or(word, String::as_str);
-                format!("{name}{}", &piece[word.len()..])
-            })
-            .collect()
-    }
-
     /// A member's name, or else their id.
     #[must_use]
     pub fn of<'n>(&'n self, id: &'n MemberId) -> &'n str {

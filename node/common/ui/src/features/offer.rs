@@ -2,13 +2,16 @@
 
 use dctrl_proto::v1::{Club, Offer};
 
-use crate::features::{dues, names};
+use crate::features::{
+    dues,
+    names::{self, Names},
+};
 use crate::format::money::sats;
 
 /// What accepting the offer would do.
 #[must_use]
-pub fn terms(offer: &Offer) -> String {
-    let (who, site) = (&offer.member_id, &offer.site_id);
+pub fn terms(names: &Names, offer: &Offer) -> String {
+    let (who, site) = (names.of(&offer.member_id), &offer.site_id);
     if !offer.machine_id.is_empty() {
         return t!(
             "offer-machine-moves-from-to",
@@ -19,7 +22,7 @@ pub fn terms(offer: &Offer) -> String {
         );
     }
     if let Some(limits) = &offer.limits {
-        let (credit, by) = (sats(limits.credit_limit_sats), &offer.offered_by);
+        let (credit, by) = (sats(limits.credit_limit_sats), names.of(&offer.offered_by));
         return t!("offer-may-owe-up-to", who = who, credit = credit, by = by);
     }
     let Some(membership) = &offer.membership else {
@@ -39,7 +42,7 @@ pub fn terms(offer: &Offer) -> String {
         ..Club::default()
     };
     let price = match (&offer.plan, terms.reduction_percent) {
-        (None, _) => t!("offer-pays-dues", payer = terms.payer_id),
+        (None, _) => t!("offer-pays-dues", payer = names.of(&terms.payer_id)),
         (Some(plan), 0) => dues::plan(&club, plan),
         (Some(plan), percent) => t!(
             "offer-less",

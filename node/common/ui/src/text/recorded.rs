@@ -7,6 +7,7 @@
 //! The name of a variable in such a message says what it holds:
 //!
 //! - `id` or `…_id`: one word, so that the message does not match people's own sentences.
+//! - `member_id`, or `member_ids` with commas between them: members, for whom names can be shown.
 //! - `day` or `…_day`: a day, which is written as the reader's language does.
 //! - `why`: another recorded text, as the reason in "It failed: { $why }" is.
 //! - `any_of`: names with "or" between them.
@@ -23,7 +24,7 @@ use super::{
     Language, Surroundings, find, find_in, language::LOCALES, message, surroundings::reworded,
     translated,
 };
-use crate::format::date;
+use crate::{features::names::Names, format::date};
 
 /// A longer text is somebody's own, and stays as it is.
 const BYTES_MAX: usize = 1_000;
@@ -61,7 +62,7 @@ impl Pattern {
     }
 
     /// The translation of `text`, if it has this form.
-    fn translate(&self, text: &str) -> Option<String> {
+    fn translate(&self, text: &str, names: &Names) -> Option<String> {
         let (mut rest, mut variables) = (text.strip_prefix(self.start)?, Vec::new());
         for (at, (name, after)) in self.parts.iter().enumerate() {
             let is_last = at + 1 == self.parts.len();
@@ -78,6 +79,10 @@ impl Pattern {
         }
         let shown = |(name, value): (&'static str, &str)| match name {
             "why" if value.len() < text.len() => (name, recorded(value)),
+            "member_id" | "member_ids" => {
+                let all = value.split(", ").map(|id| names.of(&id.into()).to_owned());
+                (name, Vec::from_iter(all).join(", "))
+            }
             _ => (name, variable(name, value)),
         };
         rest.is_empty().then(|| {
@@ -129,7 +134,11 @@ fn known(text: &str) -> Option<String> {
     if !is_translatable(text) {
         return None;
     }
-    let matched = |text: &str| PATTERNS.iter().find_map(|one| one.translate(text));
+    let matched = |text: &str| {
+        PATTERNS
+            .iter()
+            .find_map(|one| one.translate(text, &Names::default()))
+    };
     // Single sentences come first, or a variable of the last one could swallow those before it.
     if text.contains(". ") {
         let each = text
@@ -167,6 +176,17 @@ pub fn recorded(text: &str) -> String {
         )
     };
     labelled(text).unwrap_or_else(|| text.split_inclusive(". ").map(sentence).collect())
+}
+
+/// Like [`recorded`], with names where a sentence is known to name members. Any other word stays, even
+/// if somebody has chosen it as their id.
+#[must_use]
+pub fn recorded_with(names: &Names, text: &str) -> String {
+    let names_members =
+        |it: &&Pattern| (it.parts.iter()).any(|part| part.0.starts_with("member_id"));
+    let mut patterns = PATTERNS.iter().filter(names_members);
+    let named = patterns.find_map(|it| it.translate(text, names));
+    named.unwrap_or_else(|| recorded(text))
 }
 
 /// Somebody's own text as it is, or the note that stands in its place in the reader's language.

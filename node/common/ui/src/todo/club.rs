@@ -107,7 +107,7 @@ fn need(id: &MemberId, what: &str, names: &Names) -> Todo {
         None if what == format!("{id} applies.") => {
             Todo::new(t!("to-do-has-applied-for-membership", name = name), "")
         }
-        None => Todo::new(names.in_sentence(&recorded(what)), ""),
+        None => Todo::new(crate::text::recorded_with(names, what), ""),
     }
 }
 

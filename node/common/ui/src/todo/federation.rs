@@ -65,7 +65,7 @@ pub(super) async fn list<S: Source>(
     }
     if is_officer && !status.network.is_empty() {
         all.extend(genesis.and_then(|genesis| copayers(records, genesis)));
-        let alerts = cover::alerts(&source.cover().await?);
+        let alerts = cover::alerts(&Names::default(), &source.cover().await?);
         all.extend(alerts.into_iter().map(|what| {
             Todo::new(what, "")
                 .at("/desk/bitcoin", t!("to-do-review"))
@@ -175,7 +175,7 @@ fn consent(
         Event::Offer(one) if !one.accepted && person.is(&one.member_id) => vec![
             Todo::new(
                 t!("to-do-asks-for-your-consent", name = name),
-                offer::terms(one),
+                offer::terms(&Names::default(), one),
             )
             .at("/me", t!("to-do-answer"))
             .by(format!("dctrl offers accept|decline {}", one.id)),

@@ -24,7 +24,7 @@ pub(super) fn terms(club: &Club, directory: &Directory, terms: Option<&Membershi
     let payer = directory
         .named(one.payer_id())
         .map(|it| (it.membership.member_id.clone(), it.details.name.clone()));
-    Names(payer.into_iter().collect()).in_sentence(&dues::terms(club, &one))
+    dues::terms(&Names(payer.into_iter().collect()), club, &one)
 }
 
 /// Each thing that a row changes, with its old and its new value.

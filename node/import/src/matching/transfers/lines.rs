@@ -19,7 +19,7 @@ use dctrl_proto::v1::{
     MemberId, SiteId,
 };
 use dctrl_ui::club_reader::ClubReader;
-use dctrl_ui::features::{books, names::Names};
+use dctrl_ui::features::books;
 use dctrl_ui::format::date;
 use prost::Message;
 use ring::digest::{SHA256, digest};
@@ -245,9 +245,9 @@ impl Matcher<'_> {
         let mut members = line.member_ids();
         let only = members.next().filter(|_| members.next().is_none());
         let reason = match only.filter(|_| line.parts.is_empty() && !line.is_open()) {
-            Some(id) => t!("transfers-recorded-before-for", name = id),
+            Some(id) => t!("transfers-recorded-before-for", name = self.names.of(id)),
             None => {
-                let what = books::purposes(self.club, &books.settings, &Names::default(), line);
+                let what = books::purposes(self.club, &books.settings, &self.names, line);
                 t!("books-kept-before", what = what)
             }
         };

@@ -120,10 +120,13 @@ impl Booker<'_> {
         let (result, booking) = match decided {
             Ok(booking) => ((Effect::Pay, self.apply(&booking)), Some(booking)),
             Err(Skipped::Why(effect, why)) => ((effect, why), None),
-            Err(Skipped::Recorded(name)) => (
+            Err(Skipped::Recorded(id)) => (
                 (
                     Effect::Nothing,
-                    t!("transfers-recorded-before-for", name = name),
+                    t!(
+                        "transfers-recorded-before-for",
+                        name = self.matcher.names.of(&id)
+                    ),
                 ),
                 None,
             ),
@@ -326,7 +329,12 @@ impl Booker<'_> {
 
     /// Says what the ledger would refuse.
     fn require_accepted(&self, it: &BankBooking) -> Result<(), String> {
-        let Matcher { club, now_ms, .. } = self.matcher;
+        let Matcher {
+            club,
+            names,
+            now_ms,
+            ..
+        } = self.matcher;
         if it.booked_on > club.latest_booking_day(*now_ms).to_string() {
             return Err(t!("transfers-its-day-has-not"));
         }
@@ -335,12 +343,11 @@ impl Booker<'_> {
             return Err(t!("transfers-amount-is-zero-or"));
         }
         for BankPart {
-            member_id: name,
-            amount,
-            ..
+            member_id, amount, ..
         } in it.parts.iter().filter(|part| !part.to_balance)
         {
-            let Some(dues) = self.dues.get(name).filter(|dues| !dues.is_released()) else {
+            let name = names.of(member_id);
+            let Some(dues) = self.dues.get(member_id).filter(|dues| !dues.is_released()) else {
                 return Err(t!("transfers-membership-of-is-not", name = name));
             };
             if it.returned && *amount > dues.returnable() {
@@ -393,7 +400,7 @@ impl Booker<'_> {
                     "transfers-for",
                     amount = amount,
                     what = what,
-                    name = part.member_id
+                    name = self.matcher.names.of(&part.member_id)
                 ),
             });
         }

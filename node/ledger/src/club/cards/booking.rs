@@ -22,6 +22,7 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, recovery, tables};
 use crate::identity::{club_records, machine_records, nodes, sites};
+use crate::jobs::email;
 use crate::money::{card_accounts, vend_records};
 use crate::vending::vends::card;
 
@@ -87,6 +88,9 @@ impl Action for CardBook {
             card_accounts::remove_card(scope, &club.site_id, &self.member_id);
             if club_records::site_of(scope, &self.member_id) == club.site_id {
                 dues::review(scope, &self.member_id);
+            }
+            if scope.has(Change::TroubleIsReported) {
+                email::officers::card_disputed(scope, &club.site_id);
             }
         }
         if let Some(booking) = &mut line.booking {

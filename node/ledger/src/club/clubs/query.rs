@@ -169,6 +169,19 @@ pub fn membership(
     reader: &Reader,
     member_id: &MemberId,
 ) -> Result<MembershipReply, Refusal> {
+    membership_from(state, reader, member_id, "")
+}
+
+/// The same, with the invoice of this id and those before it, unless the id is empty.
+///
+/// # Errors
+/// As [`membership`].
+pub fn membership_from(
+    state: &dyn StateRead,
+    reader: &Reader,
+    member_id: &MemberId,
+    invoice_id: &str,
+) -> Result<MembershipReply, Refusal> {
     let site_id = club_records::site_of(state, member_id);
     if reader.member_id() != Some(member_id) {
         require_membership_reader(state, reader, &site_id)?;
@@ -179,9 +192,12 @@ pub fn membership(
         .membership
         .iter()
         .flat_map(|one| dues::invoices::newest(state, one));
-    let shown = all
-        .take(INVOICES_MAX)
-        .filter(|one| visibility::shows(state, reader, || dues::invoices::record(one.clone())));
+    let mut invoices: Vec<_> = all
+        .skip_while(|one| !invoice_id.is_empty() && one.id != invoice_id)
+        .filter(|one| visibility::shows(state, reader, || dues::invoices::record(one.clone())))
+        .take(INVOICES_MAX + 1)
+        .collect();
+    let next = (invoices.len() > INVOICES_MAX).then(|| invoices.remove(INVOICES_MAX).id);
     let meta = tables::meta(state);
     Ok(MembershipReply {
         height: meta.height,
@@ -189,7 +205,8 @@ pub fn membership(
             .freeze_at(meta.time_ms)
             .is_some(),
         keepers: custodians::trusted(state, club.as_ref()),
-        invoices: shown.collect(),
+        invoices,
+        next_invoice: next.unwrap_or_default(),
         upcoming: club
             .as_ref()
             .zip(view.membership.as_ref())

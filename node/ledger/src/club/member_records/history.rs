@@ -129,7 +129,7 @@ fn announce(scope: &mut Scope<'_>, it: &MemberEvent) {
         | "waiting" | "duplicate" => (true, false),
         "offices" => (it.by_id != it.member_id, true),
         "notice" | "notice-withdrawn" => (false, it.by_id == it.member_id),
-        "erasure-asked" | "erasure-due" => (false, true),
+        "erasure-asked" | "erasure-due" | "disputed" => (false, true),
         _ => return,
     };
     let about = format!("{}/{}", it.member_id, it.number);

@@ -6,6 +6,7 @@
 use dctrl_proto::account::{books, named};
 use dctrl_proto::action::Payload;
 use dctrl_proto::calendar::Day;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     DuesInvoice, EntryKind, MemberEvent, MemberId, Membership, MembershipMerge, Refusal, Sats,
     SignedSats, SiteEntry, SiteId, Standing,
@@ -168,6 +169,9 @@ fn merge(scope: &mut Scope<'_>, id: &MemberId, into_id: &MemberId, by_id: &Membe
     kept.rebate_amount += before.rebate_amount;
     kept.merged_member_ids.push(id.clone());
     kept.last_import = None;
+    if scope.has(Change::MergeKeepsErasure) && kept.erasure_asked_on.is_empty() {
+        kept.erasure_asked_on.clone_from(&before.erasure_asked_on);
+    }
     let groups = &mut kept.terms.get_or_insert_default().groups;
     for group in before.groups() {
         if groups.len() < GROUPS_MAX && !groups.contains(group) {

@@ -1,24 +1,28 @@
 //! `passkey.add` and `passkey.sign_in`.
 //!
-//! Responses are checked as in WebAuthn level 3, section 7.2. The ledger knows the host name of each
-//! passkey, and the node says at which origin it has served the page. Adding a passkey needs no
-//! attestation, because the member signs for it.
+//! Responses are checked as in WebAuthn level 3, section 7.2. The ledger knows the host name and the
+//! port of each passkey, because the node that submits a response may lie about its own origin. Adding
+//! a passkey needs no attestation, because the member signs for it.
 
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use dctrl_proto::member_key::{fingerprint, passkey_challenge};
 use dctrl_proto::passkey;
-use dctrl_proto::v1::{KeyKind, KeyOrigin, Member, MemberKey, PasskeyAdd, PasskeySignIn, Refusal};
+use dctrl_proto::protocol_version::Change;
+use dctrl_proto::v1::{
+    KeyKind, KeyOrigin, Member, MemberId, MemberKey, PasskeyAdd, PasskeySignIn, Refusal,
+};
 use ring::digest::{SHA256, digest};
 use ring::signature::{ECDSA_P256_SHA256_ASN1, RSA_PKCS1_2048_8192_SHA256, UnparsedPublicKey};
 
 use super::{CLOCK_MS_MAX, drop_oldest, is_fresh, save, signing_in};
+use crate::StateRead;
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, invalid, precond, unauth};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, public_key, tables};
 use crate::identity::persons::custodians;
-use crate::identity::{members, nodes};
+use crate::identity::{club_records, members, nodes, responsibility};
 
 /// How a `SubjectPublicKeyInfo` begins for P-256, whose key has 65 bytes, and for RSA with 2048
 /// bits, whose key has 270.
@@ -85,9 +89,43 @@ fn verified(
     })
 }
 
-/// The member, if the device is theirs already and uses the passkey only to get out of a freeze.
-fn frozen_owner(view: &View<'_>, it: &PasskeySignIn) -> Option<Member> {
-    members::limits::freeze(view, &it.member_id)?;
+/// The origins that are announced by the nodes which a member has to trust: their club's data
+/// custodians, or without a club their operator's nodes.
+fn own_origins(state: &dyn StateRead, member_id: &MemberId) -> Vec<String> {
+    let club = club_records::find(state, &club_records::site_of(state, member_id));
+    let mut own = custodians::of_club(state, club.as_ref());
+    if club.is_none() {
+        let operator_id = responsibility::for_member(state, member_id);
+        let mut theirs = nodes::everybody(state);
+        theirs.retain(|it| {
+            let operator = nodes::server_keys::operator(state, it);
+            operator.is_some_and(|it| it.id == operator_id || it.id == *member_id)
+        });
+        own.retain(|one| theirs.iter().any(|it| nodes::row(it).name == one.node));
+    }
+    Vec::from_iter(own.iter().map(|it| passkey::origin_of(&it.pages_url)))
+}
+
+/// The port of the page that has asked, if the passkey may be used there. A browser offers a passkey
+/// on every port of its host, and another one may be somebody else's.
+fn own_port(state: &dyn StateRead, stored: &MemberKey, it: &PasskeySignIn) -> Option<u32> {
+    let assertion = it.assertion()?;
+    let port = passkey::port_of(&assertion.origin);
+    if port == stored.port {
+        return Some(port);
+    }
+    let mut at_host = own_origins(state, &it.member_id);
+    at_host.retain(|origin| passkey::secure_host(origin) == Some(&assertion.rp_id));
+    (at_host.contains(&assertion.origin) || (stored.port == 0 && at_host.is_empty()))
+        .then_some(port)
+}
+
+/// The member, if the device is theirs already. It uses the passkey to get out of a freeze, or for an
+/// application that wants a new sign-in.
+fn present_owner(view: &View<'_>, it: &PasskeySignIn) -> Option<Member> {
+    if !view.has(Change::SigningInAgain) {
+        members::limits::freeze(view, &it.member_id)?;
+    }
     members::find(view.state, &it.member_id)
         .filter(|member| members::all_keys(member).any(|key| *key == it.key))
 }
@@ -123,6 +161,7 @@ impl Action for PasskeyAdd {
             public: self.public.clone(),
             credential_id: self.credential_id.clone(),
             rp_id: self.rp_id.clone(),
+            port: self.port,
             since_ms: view.time_ms,
             ..MemberKey::default()
         });
@@ -159,13 +198,16 @@ impl Action for PasskeySignIn {
                 one.kind() == KeyKind::Passkey && one.credential_id == self.credential_id
             })
             .ok_or_else(passkey::unknown)?;
-        let used = verified(
+        let mut used = verified(
             &keys[at],
             &cluster,
             &expected_origin(view, caller, self),
             self,
         )
         .ok_or_else(passkey::unknown)?;
+        if view.has(Change::PasskeysKnowTheirPort) {
+            used.port = own_port(state, &keys[at], self).ok_or_else(passkey::unknown)?;
+        }
         let last_ms = members::sign_in_state(state, &self.member_id).passkey_ms;
         ensure(
             is_fresh(view, self.requested_ms, last_ms, CLOCK_MS_MAX),
@@ -175,7 +217,7 @@ impl Action for PasskeySignIn {
         ensure(counted == 0 || used.sign_count > counted, || {
             unauth(reason!("passkey.counter"))
         })?;
-        if let Some(mut member) = frozen_owner(view, self) {
+        if let Some(mut member) = present_owner(view, self) {
             member.keys[at] = used;
             return Ok(member);
         }

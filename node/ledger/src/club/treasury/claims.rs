@@ -2,6 +2,7 @@
 
 use dctrl_proto::account::{books, named};
 use dctrl_proto::action::Payload;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     Club, EntryKind, ExpenseClaim, ExpenseDecide, ExpenseState, ExpenseSubmit, ExpenseWithdraw,
     Refusal, SiteEntry, SiteId,
@@ -173,6 +174,13 @@ impl Action for ExpenseDecide {
         ensure(it.state() != ExpenseState::Paid, || {
             precond(reason!("expense.paid"))
         })?;
+        if view.has(Change::KnownCategories) && !self.category_id.is_empty() {
+            super::settings::require_expense_category(
+                view.state,
+                &self.site_id,
+                &self.category_id,
+            )?;
+        }
         Ok(Box::new((club, it)))
     }
 

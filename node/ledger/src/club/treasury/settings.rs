@@ -31,6 +31,18 @@ pub(super) fn find(state: &dyn StateRead, site_id: &SiteId) -> BookSettings {
     tables::read(state, &key(SETTINGS, site_id, "")).unwrap_or_default()
 }
 
+/// Refuses an id that is none of the club's categories of expenses.
+pub(super) fn require_expense_category(
+    state: &dyn StateRead,
+    site_id: &SiteId,
+    id: &str,
+) -> Result<(), Refusal> {
+    let all = find(state, site_id).with_categories().categories;
+    ensure(all.iter().any(|it| it.id == id && !it.is_income), || {
+        not_found(reason!("books.category", id))
+    })
+}
+
 /// Lists an account that the ledger books to, unless it is listed.
 pub(in crate::club) fn list_account(scope: &mut Scope<'_>, site_id: &SiteId, id: &str) {
     let mut it = find(scope, site_id);

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use dctrl_proto::card;
 use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
@@ -86,6 +87,13 @@ pub fn emails_incidents(state: &dyn StateRead, site_id: &SiteId) -> bool {
 pub(crate) fn application(scope: &mut Scope<'_>, site_id: &SiteId, applicant_id: &MemberId) {
     for id in in_charge(scope, site_id, Permission::People) {
         email::enqueue(scope, &id, site_id, MailKind::Application, applicant_id);
+    }
+}
+
+/// The board, which has only some days to answer a dispute.
+pub(crate) fn card_disputed(scope: &mut Scope<'_>, site_id: &SiteId) {
+    for id in in_charge(scope, site_id, Permission::Resolve) {
+        email::enqueue(scope, &id, site_id, MailKind::Board, card::DISPUTED);
     }
 }
 

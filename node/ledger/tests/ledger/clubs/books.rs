@@ -383,6 +383,13 @@ fn a_claim_is_approved_by_somebody_else_and_paid_once() {
         )
     };
     assert_eq!(club.says(BOB, "expense.decide", &approval), "expense.own");
+    for id in ["yachts", "grants"] {
+        let approval = merged(claim.clone(), json!({"category_id": id}));
+        assert_eq!(
+            club.says(OPERATOR, "expense.decide", &approval),
+            "books.category"
+        );
+    }
     assert_eq!(club.says(BOB, "books.add", &paying("a")), "expense.due");
     club.does(OPERATOR, "expense.decide", approval);
     assert_eq!(club.sum("liability:claims:bob"), -900);

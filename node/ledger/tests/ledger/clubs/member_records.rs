@@ -397,3 +397,43 @@ fn a_household_that_protocol_version_2_has_left_behind_stops_no_node() {
     assert!(club.record("bob").standing().runs());
     assert_eq!(club.record("alice").next_on, "");
 }
+
+#[test]
+fn a_duplicates_request_for_erasure_passes_to_the_entry_that_is_kept() {
+    let mut club = club();
+    club.enrol("alice", json!({"terms": {"plan_id": "month"}}));
+    club.does(ALICE, "person.ask_erasure", json!({}));
+    let asked_on = club.record("alice").erasure_asked_on;
+    club.does(OPERATOR, "membership.merge", merge("alice"));
+    assert!(!asked_on.is_empty());
+    assert_eq!(club.record("bob").erasure_asked_on, asked_on);
+}
+
+#[test]
+fn the_board_hears_of_a_disputed_invoice() {
+    let mut club = club();
+    club.does(BOB, "dues.dispute", json!({"invoice_id": "bob.0001"}));
+    assert_eq!(club.emails("olga", MailKind::Board), 1);
+    assert_eq!(history(&club, "bob").last().unwrap(), "disputed bob");
+}
+
+#[test]
+fn every_invoice_can_be_reached_however_many_have_followed_it() {
+    let mut club = daily("month");
+    club.transfer(500_000, false);
+    let first = Day::parse("2027-02-02").unwrap();
+    for month in 0..122 {
+        club.sleep_to(&first.plus_months(month).to_string(), 9);
+    }
+    let from = |id: &str| {
+        query::membership_from(&club.state, &Reader::Officer, &"bob".into(), id).unwrap()
+    };
+    let newest = from("");
+    let earlier = from(&newest.next_invoice);
+    assert_eq!((newest.invoices.len(), &*earlier.next_invoice), (120, ""));
+    assert_eq!(
+        120 + earlier.invoices.len(),
+        club.record("bob").invoices as usize
+    );
+    assert_eq!(from("bob.0001").invoices[0].id, "bob.0001");
+}

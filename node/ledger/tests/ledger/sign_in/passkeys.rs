@@ -289,3 +289,73 @@ fn a_counter_has_to_rise_and_only_an_eligible_passkey_can_be_backed_up() {
         ]
     );
 }
+
+/// Signs a new device in through a node that claims whichever origin the response has.
+fn relay(all: &mut Federation, passkey: &Passkey, origin: &str) -> String {
+    let device = (100..).find(|seed| !all.can_sign(*seed)).unwrap();
+    let key = Key::new(device).public();
+    let challenge = URL_SAFE_NO_PAD.encode(passkey_challenge(&all.cluster, &key, all.now_ms));
+    let client = json!({"type": "webauthn.get", "challenge": challenge, "origin": origin});
+    let response = passkey.answer(
+        all.now_ms,
+        device,
+        &client.to_string(),
+        "example.org",
+        VERIFIED,
+    );
+    all.says(
+        NODES[3],
+        "passkey.sign_in",
+        &merged(response, json!({"origin": origin})),
+    )
+}
+
+fn announce(all: &mut Federation, node: u8, url: &str) {
+    let key = hex::encode([node; 32]);
+    let it = json!({"key": key, "before": key, "sends_mail": true, "pages_url": url});
+    all.does(NODES[usize::from(node)], "keeper.announce", it);
+}
+
+const USUAL: &str = "https://example.org";
+const OTHER: &str = "https://example.org:8443";
+
+#[test]
+fn a_passkey_works_on_another_port_only_once_its_club_has_moved_there() {
+    let (mut all, passkey) = (club(), Passkey::new(1));
+    let place = json!({"rp_id": "example.org", "port": 443});
+    all.does(BOB, "passkey.add", merged(passkey.add(), place));
+    announce(&mut all, 3, OTHER);
+    assert_eq!(
+        [OTHER, USUAL].map(|it| relay(&mut all, &passkey, it)),
+        ["passkey.unknown", ""]
+    );
+    announce(&mut all, 0, OTHER);
+    assert_eq!(
+        [OTHER, USUAL].map(|it| relay(&mut all, &passkey, it)),
+        ["", "passkey.unknown"]
+    );
+}
+
+#[test]
+fn a_passkey_without_a_port_gets_that_of_its_club() {
+    let (mut all, passkey) = with_passkey();
+    announce(&mut all, 0, OTHER);
+    announce(&mut all, 3, USUAL);
+    assert_eq!(
+        [USUAL, OTHER].map(|it| relay(&mut all, &passkey, it)),
+        ["passkey.unknown", ""]
+    );
+}
+
+#[test]
+fn a_passkey_confirms_a_device_of_its_own_member_and_gives_it_no_more_rights() {
+    let (mut all, passkey) = with_passkey();
+    assert_eq!(all.issue(NODES[0], "bob", PHONE), "");
+    let answers =
+        [PHONE, ALICE].map(|it| all.says(NODES[0], "passkey.sign_in", &passkey.sign_in(&all, it)));
+    assert_eq!(answers, ["", "key.held"]);
+    assert_eq!(
+        all.says(PHONE, "passkey.add", &Passkey::new(2).add()),
+        "key.everyday"
+    );
+}

@@ -272,7 +272,7 @@ impl Fields<'_> {
             @if let Some(it) = &row.suggestion {
                 label class="tick" {
                     input type="checkbox" name={(TAKE) (row.outcome.line)} value=(it.codes.join(" "));
-                    b { (self.people.names.in_sentence(&it.words)) }
+                    b { (it.words) }
                 }
             }
         }
@@ -287,7 +287,7 @@ impl Fields<'_> {
         )
     }
 
-    /// What a transfer pays, or why it is unclear, with periods and names in the place of ids.
+    /// What a transfer pays, or why it is unclear, with periods in the place of invoices' ids.
     pub(in crate::club) fn reason(&self, row: &Row) -> String {
         let (outcome, people) = (&row.outcome, self.people);
         let period = |id: &str| {
@@ -306,9 +306,7 @@ impl Fields<'_> {
                 let word = piece.trim_end_matches([' ', ',', ';']);
                 period(word).unwrap_or_else(|| word.to_owned()) + &piece[word.len()..]
             });
-        let reason = people
-            .names
-            .in_sentence(&upload::for_pages(&words.collect::<String>()));
+        let reason = upload::for_pages(&words.collect::<String>());
         let is_unsaid = outcome.effect == Effect::Unclear && row.suggestion.is_none();
         match people.names.0.get(&outcome.member_id).filter(|_| is_unsaid) {
             Some(name) => t!(

@@ -172,7 +172,7 @@ impl Books<'_> {
             @if let Some(suggestion) = &row.suggestion {
                 @let form = self.line_form::<BooksAssign>("assign-line", it);
                 @let form = form.hidden(&format!("{}1", decision::TAKE), suggestion.codes.join(" "));
-                (form.inline(&self.people.names.in_sentence(&suggestion.words)))
+                (form.inline(&suggestion.words))
             }
         }
     }

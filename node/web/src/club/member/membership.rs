@@ -70,7 +70,7 @@ pub(super) async fn card(admin: &Admin, profile: &Profile) -> Result<Markup, Ref
     let issuer = admin.issuer(&one.site_id).await.unwrap_or_default();
     let content = html! {
         p id="standing" {
-            @if is_member { (names.in_sentence(&dues::status(&one).sentence)) " " (recorded(&one.paused)) } @else { (t!("membership-they-have-role-here")) }
+            @if is_member { (dues::status(&one).sentence) " " (recorded(&one.paused)) } @else { (t!("membership-they-have-role-here")) }
         }
         @for line in membership::ahead(club, &one) { p { strong { (line) } } }
         (parts::facts(&facts))

@@ -102,6 +102,7 @@ pub(super) fn invoices(admin: &Admin, Profile { person, reply, .. }: &Profile) -
             p class="fault" { (warning) }
         }
         (folded(&table, open.max(SHOWN_MAX), &t!("money-there-are-no-invoices")))
+        (crate::club::papers::earlier_link(reply))
     };
     parts::card(&t!("money-invoices"), &buttons, &content)
 }

@@ -51,7 +51,7 @@ async fn step(
             .await,
         ),
         "code" => json::answer(
-            site.sign_in(move |it| it.open(&ticket, code.expose(), &device))
+            site.sign_in(move |it| it.open(&ticket, code.expose(), &device, None))
                 .await,
         ),
         "refresh" => json::answer(site.sign_in(move |it| it.refresh(&refresh, false)).await),

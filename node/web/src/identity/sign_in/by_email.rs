@@ -57,7 +57,7 @@ struct Link {
 }
 
 /// Asks for an address. The link leads to the page `then`.
-pub(super) fn form(site: &Site, then: &str) -> Markup {
+pub(crate) fn form(site: &Site, then: &str) -> Markup {
     html! {
         @if site.has_mail {
             form method="post" action=(PATH) {
@@ -271,6 +271,10 @@ async fn open(
     visitor: Visitor,
 ) -> Result<Response, Response> {
     let link = read(&app.site, &ticket).await?;
+    let visitor = match sso::again::user_of_link(&visitor, &link.member_id, &link.then) {
+        Some(_) => Visitor::Anonymous,
+        None => visitor,
+    };
     Ok(confirmation(&app.site, &visitor, &link.name, &link.then))
 }
 
@@ -278,6 +282,7 @@ async fn accept(
     State(app): State<Arc<AppState>>,
     Extension(client): Extension<Client>,
     Path(ticket): Path<String>,
+    visitor: Visitor,
     headers: HeaderMap,
     _: PostedForm,
 ) -> Result<Response, Response> {
@@ -286,6 +291,10 @@ async fn accept(
     let key = everyday::issue(site, link.member_id.clone(), Some(link.requested_ms)).await;
     let key = key.map_err(|refusal| ErrorPage::from(refusal).into_response())?;
     sso::address::link_opened(site, jar, &headers, &link.member_id, &link.address).await;
+    if let Some(user) = sso::again::user_of_link(&visitor, &link.member_id, &link.then) {
+        let response = sso::again::with_link(user, client, &key, &link.then).await;
+        return response.map_err(|refusal| ErrorPage::from(refusal).into_response());
+    }
     let mut response = everyday::sign_in(jar, &key, &link.then);
     if let Some(chosen) = Language::find(&link.language) {
         language::keep(jar, &mut response, chosen);

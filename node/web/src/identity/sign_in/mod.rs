@@ -259,11 +259,13 @@ async fn code(
         posted.secret("code"),
         session::device(&headers),
     );
+    let jar = CookieJar::of(site, client);
+    let present = jar.session(&headers);
     match site
-        .sign_in(move |it| it.open(&ticket, code.expose(), &device))
+        .sign_in(move |it| it.open(&ticket, code.expose(), &device, present.as_ref()))
         .await
     {
-        Ok(tokens) => CookieJar::of(site, client).set_session(redirect(then), Some(&tokens)),
+        Ok(tokens) => jar.set_session(redirect(then), Some(&tokens)),
         Err(refusal) if refusal.rule == "factor.wrong" => code_page(
             site,
             posted.text("ticket"),

@@ -3,11 +3,13 @@
 use std::sync::Arc;
 
 use axum::{
+    Extension,
     body::Bytes,
     extract::State,
     http::{HeaderMap, Uri, header},
     response::Response,
 };
+use dctrl_http::Client;
 use dctrl_proto::{
     passkey::{self, Assertion},
     v1::{MemberId, PasskeySignIn, Refusal, RefusalCode},
@@ -23,6 +25,7 @@ use crate::{
         language,
     },
     identity::pairing,
+    sso,
 };
 
 register! {
@@ -37,12 +40,12 @@ pub(crate) fn page(app: &AppState, uri: &Uri, key: Option<&[u8; 32]>) -> Respons
     let main = html! {
         div class="narrow" data-anonymous[key.is_none()] {
             h1 { (title) }
-            (crate::sso::consent::hint(app, uri))
+            (sso::consent::hint(app, uri))
             @if let Some(code) = key.and_then(|key| pairing::code_section(app, key)) { (code) } @else { span data-still {} }
             @if site.can_use_passkeys() { (passkey_button(here, "act")) }
             (by_email::form(site, here))
             div class="acts" {
-                @if site.vault.is_some() { a class="act third" id="password" href=(super::password_path(here)) { (t!("options-use-password")) } }
+                (password_link(site, here))
                 a class="act third" href="/sign-in/lost" { (t!("options-i-have-lost-my")) }
             }
             (pairing::ask_for_code())
@@ -53,6 +56,11 @@ pub(crate) fn page(app: &AppState, uri: &Uri, key: Option<&[u8; 32]>) -> Respons
         }
     };
     site.page_with_key(&title, &main)
+}
+
+/// Leads to the page for passwords, and from there to the page `then`.
+pub(crate) fn password_link(site: &Site, then: &str) -> Markup {
+    html! { @if site.vault.is_some() { a class="act third" id="password" href=(super::password_path(then)) { (t!("options-use-password")) } } }
 }
 
 /// The script has a passkey admit the browser's key, and goes to the page `then`.
@@ -91,9 +99,15 @@ pub(crate) fn key_file_form(then: &str) -> Markup {
             (form::hidden(form::BODY, "{}"))
             (form::hidden(form::THEN, super::own_page(then)))
             @for name in [form::STAMP, "key.key", "proof"] { (form::hidden(name, "")) }
-            label { (t!("keys-key-file")) input type="file" required; }
-            div class="acts" { button class="act second" { (t!("keys-open-key-file")) } }
+            (key_file_input())
         }
+    }
+}
+
+pub(crate) fn key_file_input() -> Markup {
+    html! {
+        label { (t!("keys-key-file")) input type="file" required; }
+        div class="acts" { button class="act second" { (t!("keys-open-key-file")) } }
     }
 }
 
@@ -132,6 +146,7 @@ fn is_our_origin(assertion: &Assertion, url: &str, host_header: &str) -> bool {
 /// `POST /sign-in/passkey`. Only the node knows its origins, and the ledger checks the rest.
 async fn with_passkey(
     State(app): State<Arc<AppState>>,
+    Extension(client): Extension<Client>,
     headers: HeaderMap,
     body: Bytes,
 ) -> Result<Response, Problem> {
@@ -143,7 +158,8 @@ async fn with_passkey(
         .filter(|it| is_our_origin(it, url, host.unwrap_or_default()));
     sign_in.origin = assertion.ok_or_else(passkey::unknown)?.origin;
     require_unused(&app.site, &sign_in.key, &sign_in.member_id).await?;
-    json::answer(app.site.submit_as_node(&sign_in).await)
+    let response = json::answer(app.site.submit_as_node(&sign_in).await)?;
+    Ok(sso::again::note(&app.site, client, &sign_in.key, response))
 }
 
 async fn lost(State(app): State<Arc<AppState>>) -> Response {

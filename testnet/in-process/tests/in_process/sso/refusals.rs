@@ -85,11 +85,11 @@ fn only_the_code_flow_with_s256_is_offered() {
         "login_required"
     );
     let alice = federation.user("alice").browser();
-    for change in [
-        ("prompt", "login"),
-        ("id_token_hint", text(&tokens, "id_token")),
+    for changes in [
+        &[("prompt", "none"), ("max_age", "0")][..],
+        &[("id_token_hint", text(&tokens, "id_token"))],
     ] {
-        assert_eq!(app.answer(&alice, &[change])["error"], "login_required");
+        assert_eq!(app.answer(&alice, changes)["error"], "login_required");
     }
     for grant in ["password", "client_credentials", ""] {
         assert_eq!(

@@ -9,6 +9,7 @@ use dctrl_proto::v1::{
     BankColumnsSet, BankReply, Club, DuesStatement, MemberId, Refusal, RefusalCode, SiteId,
 };
 use dctrl_ui::club_reader::ClubReader;
+use dctrl_ui::features::names::Names;
 use dctrl_ui::format::{date, money};
 use dctrl_ui::table::Table;
 use serde_json::json;
@@ -116,6 +117,7 @@ pub(super) async fn run(context: &mut Context, args: ImportArgs) -> Result<(), F
     let matcher = Matcher {
         club: &club,
         members: clubs::everybody(context, &args.site_id, true).await?,
+        names: Names::default(),
         has_accounts: terms
             .iter()
             .any(|it| it.site_id == club.site_id && it.currency == club.currency),

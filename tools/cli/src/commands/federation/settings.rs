@@ -51,7 +51,7 @@ impl NodeSetup<'_> {
              genesis = \"genesis.json\"\nkey = \"node.key\"\ndata = \"data\"\n\n\
              # The first three must be reached by the other operators and by machines.\n\
              [gossip]\nlisten = {gossip}\n\n[bus]\nlisten = {bus}\ndoor = {door}\n\n\
-             [api]\nlisten = {api}\nreaders = \"known\"\n\n[web]\nlisten = {pages}\n\n\
+             [api]\nlisten = {api}\n\n[web]\nlisten = {pages}\n\n\
              # For members' passwords. Without the key file, people unseal it at each start.\n\
              [vault]\nfile = \"vault\"\nkey_file = \"vault.key\"\n\n\
              {}\n{}\n[log]\ndir = \"log\"\n",

@@ -185,7 +185,9 @@ impl Fields {
             account_holder: self.account_holder.unwrap_or(before.account_holder),
             ..before
         };
-        let details = details.replacing(&earlier, dctrl_host::clock::now_ms());
+        let now_ms = dctrl_host::clock::now_ms();
+        (details.check_change(&earlier, now_ms)).map_err(Failure::Refused)?;
+        let details = details.replacing(&earlier, now_ms);
         sealed::seal(id, details, keepers).map_err(Failure::Refused)
     }
 }

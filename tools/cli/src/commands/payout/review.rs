@@ -7,7 +7,7 @@ use std::{collections::BTreeSet, str::FromStr};
 
 use bitcoin::{Network, OutPoint, Psbt, Txid, hashes::Hash};
 use dctrl_proto::v1::{Genesis, MemberId, Payout, PayoutKind, PayoutRules, PayoutVersion, Sats};
-use dctrl_ui::features::cover;
+use dctrl_ui::features::{cover, names::Names};
 use dctrl_ui::terminal::text::plain;
 use dctrl_ui::terminal::{
     safe::printable,
@@ -154,7 +154,9 @@ fn check(genesis: &Genesis, payout: &Payout, as_of: AsOf) -> Result<Review, Fail
     unusual.extend(sweep_warning(payout));
     let pays = recipients(payout, version).iter().zip(known).enumerate();
     let pays = pays.map(|(position, (one, known))| Pays {
-        origin: cover::origin(payout, position).as_deref().map(plain),
+        origin: cover::origin(&Names::default(), payout, position)
+            .as_deref()
+            .map(plain),
         address: one.address.clone(),
         sats: one.amount_sats,
         known,
@@ -412,7 +414,7 @@ fn unusual(
 
 /// A cancellation pays nobody, so the cover does not matter for it.
 fn cover_warnings(payout: &Payout, version: &PayoutVersion) -> Vec<String> {
-    let all = cover::warnings(payout)
+    let all = cover::warnings(&Names::default(), payout)
         .into_iter()
         .filter(|_| version.kind() != PayoutKind::Cancel);
     all.map(|one| printable(&plain(&one))).collect()

@@ -8,7 +8,7 @@ use dctrl_proto::v1::{
     MemberId,
 };
 use dctrl_ui::club_reader::ClubReader;
-use dctrl_ui::features::{books, names::Names};
+use dctrl_ui::features::books;
 use dctrl_ui::format::date;
 
 use super::super::payers::Payers;
@@ -174,7 +174,7 @@ impl Decider<'_> {
         books::purposes(
             self.matcher.club,
             &self.books.settings,
-            &Names::default(),
+            &self.matcher.names,
             line,
         )
     }

@@ -1,8 +1,10 @@
 //! `dues.dispute`: a member objects to an invoice.
 
-use dctrl_proto::v1::{DuesDispute, DuesInvoice, DuesState, Refusal};
+use dctrl_proto::protocol_version::Change;
+use dctrl_proto::v1::{DuesDispute, DuesInvoice, DuesState, MemberEvent, Refusal};
 
 use crate::club::dues::{self, invoices};
+use crate::club::member_records::history;
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, not_found, precond};
@@ -40,6 +42,14 @@ impl Action for DuesDispute {
             "The member objects.",
         );
         dues::review(scope, &invoice.member_id);
+        if scope.has(Change::TroubleIsReported) {
+            let event = MemberEvent {
+                site_id: invoice.site_id,
+                from_on: invoice.from_on,
+                ..MemberEvent::new("disputed", &invoice.member_id, &invoice.member_id)
+            };
+            history::record(scope, event);
+        }
         invoice.id
     }
 }

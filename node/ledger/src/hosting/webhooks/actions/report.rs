@@ -1,6 +1,7 @@
 //! `webhook.report`: how it has gone with an event.
 
 use dctrl_proto::position::Cursor;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{Refusal, Webhook, WebhookReport};
 use dctrl_proto::webhook::LEASE_MS;
 
@@ -19,6 +20,7 @@ const WAITS_S: [u32; 8] = [1, 5, 30, 300, 1_800, 7_200, 18_000, 36_000];
 const RETRY_AFTER_S_MAX: u32 = 3_600;
 /// The receiver wants no more.
 const GONE: u32 = 410;
+const UNAUTHORIZED: u32 = 401;
 
 impl Action for WebhookReport {
     type Plan = Webhook;
@@ -67,13 +69,19 @@ impl Action for WebhookReport {
 }
 
 fn fail(scope: &mut Scope<'_>, hook: &mut Webhook, report: &WebhookReport) {
+    // A chat's token does not come back, so waiting would only hide that the notices have stopped.
+    let is_shut_out =
+        report.code == UNAUTHORIZED && hook.chat.is_some() && scope.has(Change::TroubleIsReported);
     hook.trouble = match report.code {
+        _ if is_shut_out => {
+            "the chat refuses its token, so remove the chat and add it again".into()
+        }
         0 => report.trouble.clone(),
         code => format!("the receiver answers {code}"),
     };
     let wait_s = WAITS_S
         .get(hook.failures as usize)
-        .filter(|_| report.code != GONE);
+        .filter(|_| report.code != GONE && !is_shut_out);
     hook.failures += 1;
     if let Some(wait_s) = wait_s {
         let wait_s = report.retry_after_s.min(RETRY_AFTER_S_MAX).max(*wait_s);

@@ -69,6 +69,7 @@ impl Action for KeyAdd {
             credential_id: Vec::new(),
             rp_id: String::new(),
             sign_count: 0,
+            port: 0,
             ..new
         });
         Ok(member)
