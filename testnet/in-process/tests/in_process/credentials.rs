@@ -25,10 +25,11 @@ const OWN_DEVICE: [&str; 15] = [
     "/desk/server/change/{what}",
 ];
 /// Routes that speak for a member to somebody else.
-const NOT_FOR_PROGRAMS: [&str; 5] = [
+const NOT_FOR_PROGRAMS: [&str; 6] = [
     "/me/confirm-email",
     "/me/confirm-email/{ticket}",
     "/me/sso/{request}",
+    "/me/sso/{request}/key-file",
     "/sso/{site}/authorize",
     "/sso/{site}/logout",
 ];

@@ -21,6 +21,7 @@ mod commands;
 mod community;
 mod contracts;
 mod credentials;
+mod defaults;
 mod doors;
 mod everyday;
 mod feeds;

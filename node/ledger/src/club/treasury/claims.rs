@@ -203,6 +203,13 @@ impl Action for ExpenseDecide {
         ensure(it.state() != ExpenseState::Paid, || {
             precond(reason!("expense.paid"))
         })?;
+        if view.has(Change::KnownCategories) && !self.category_id.is_empty() {
+            super::settings::require_expense_category(
+                view.state,
+                &self.site_id,
+                &self.category_id,
+            )?;
+        }
         Ok(Box::new((club, it)))
     }
 
