@@ -112,8 +112,23 @@ impl AccountTerms {
     #[must_use]
     pub fn key_limit(&self) -> u64 {
         match self.everyday_limit {
-            0 => 50 * 10_u64.pow(crate::currency::decimals(&self.currency).max(2)),
+            0 => self.standard(50),
             limit => limit,
         }
+    }
+
+    /// What a member may spend from their site account in a day, or `None` if there is no limit.
+    #[must_use]
+    pub fn spending_limit(&self) -> Option<u64> {
+        match self.day_limit {
+            _ if self.no_day_limit => None,
+            0 => Some(self.standard(100)),
+            limit => Some(limit),
+        }
+    }
+
+    /// So many units of the currency, or a hundred times as many if it has no decimals.
+    fn standard(&self, units: u64) -> u64 {
+        units * 10_u64.pow(crate::currency::decimals(&self.currency).max(2))
     }
 }

@@ -40,6 +40,12 @@ changes! {
     4 MachineIncidents: "The people in charge of a machine are told when something stops working, and when it works again."
     4 SideChainsFollowNodes: "A side chain goes on with the new keys, disks and successors of its nodes."
     4 LightningFollowsKey: "A node that gives itself a new key keeps its Lightning terms and invoices."
+    4 FreezeReachesPayouts: "A freeze takes the member's refunds out of payouts that are not fully signed, and staff can still take back a wrong cash entry."
+    4 CoverIsRechecked: "An expense gets no more approvals or signatures once its income has left the chain, and the cover counts every payment that is not final."
+    4 ReversalsKeepApart: "A vanished payment reopens an overdraft at once, and the cash that made good an earlier one does not make its earnings unbacked."
+    4 GiftsDelayNothing: "Small payments that are not final delay no purchase or refund, and a member can leave with money on their tab."
+    4 FormerMembersOweReturns: "Dues that go back after their member was released or has moved are booked as owed to the club."
+    4 StandardDayLimit: "A balance has a standard daily limit, unless its site sets another or none."
 }
 
 impl Change {

@@ -158,7 +158,7 @@ impl Club {
         say("club.set", club(1))?;
         say(
             "account.terms",
-            json!({"terms": {"site_id": SITE, "currency": "EUR", "credit_limit": 5_000}}),
+            json!({"terms": {"site_id": SITE, "currency": "EUR", "credit_limit": 5_000, "no_day_limit": true}}),
         )?;
         for slot in 0..SLOTS {
             let price = json!({"price_fiat": {"currency": "EUR", "minor_units": 150}});

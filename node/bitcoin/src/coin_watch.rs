@@ -1,19 +1,24 @@
 //! Raises an alert when a coin that no approved payout has is spent.
 //!
-//! It compares the inputs of each block with the wallet's coins. It stores nothing, so after a
-//! restart it knows only of the last few hours. `dctrl audit` checks every coin.
+//! It compares the inputs of each block with the wallet's coins. A file keeps the alert and the last
+//! block, so that a restart forgets nothing and skips nothing.
 
 use std::collections::BTreeSet;
+use std::fs;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use dctrl_client::subscriber::sealed;
 use dctrl_client::worker::{Health, Running};
+use serde::{Deserialize, Serialize};
 
 use crate::{Backends, ChainAdaptor, ChainError, ChainSource, Hash, StartError};
 
 const POLL: Duration = Duration::from_secs(60);
-/// A block is read with so many above it, since only then are its own coins free in the ledger.
+/// A block is read at once, and again with so many above it. By then the ledger has all coins that
+/// it can spend, and another block may have taken its place.
 const BLOCKS_ABOVE: u32 = 6;
-/// The blocks that are read again after a start.
+/// The blocks that are read again if there is no file.
 const BLOCKS_BACK: u32 = 36;
 const CAUSE: &str = "spent";
 
@@ -26,13 +31,14 @@ pub struct Coin {
     pub script: Vec<u8>,
 }
 
-/// Starts the worker. `resting_coins` returns a bounded number of coins that no approved payout has.
+/// Starts the worker. `resting_coins` returns the coins that no approved payout has.
 ///
 /// # Errors
 /// If the configuration is unusable.
 pub fn start(
     backends: &Backends,
     genesis_hash: Hash,
+    file: PathBuf,
     resting_coins: impl Fn() -> Vec<Coin> + Send + 'static,
 ) -> Result<Running, StartError> {
     let mut running = Running::new("coins", Health::default());
@@ -40,62 +46,104 @@ pub fn start(
     let adaptor = ChainAdaptor::new(backends)?;
     adaptor.expect(genesis_hash);
     running.spawn(move || {
-        let mut watch = CoinWatch::default();
+        let mut watch = CoinWatch::open(&file);
+        watch.alert(&health);
         while !stop.wait(POLL) {
             // A failing backend has an alert of its own.
             if let Err(error) = watch.step(&adaptor, &resting_coins, &health) {
                 tracing::debug!(%error, "the wallet's coins were not checked");
+            }
+            if let Err(error) = watch.save(&file) {
+                tracing::warn!(%error, "the check of the wallet's coins was not saved");
             }
         }
     })?;
     Ok(running)
 }
 
+/// What the file holds.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+struct Progress {
+    /// The height of the last block that was read for the second time.
+    height: Option<u32>,
+    /// The coins that were spent, each as `txid:vout`.
+    spent: BTreeSet<String>,
+}
+
 #[derive(Default)]
 struct CoinWatch {
-    /// The height of the last block that was read.
-    height: Option<u32>,
+    progress: Progress,
+    saved: Progress,
+    /// The height of the last block that was read for the first time.
+    newest: u32,
     /// The scripts that the backend has been asked to follow.
     scripts: BTreeSet<Vec<u8>>,
-    spent: BTreeSet<(Hash, u32)>,
+}
+
+fn name((txid, vout): &(Hash, u32)) -> String {
+    format!("{txid}:{vout}")
 }
 
 impl CoinWatch {
-    /// Reads at most one block, and updates the alert.
+    fn open(file: &Path) -> Self {
+        let stored = fs::read(file).ok().and_then(|it| sealed::open(&it));
+        Self {
+            progress: stored.unwrap_or_default(),
+            ..Self::default()
+        }
+    }
+
+    fn save(&mut self, file: &Path) -> std::io::Result<()> {
+        if self.progress != self.saved {
+            let new = file.with_extension("new");
+            fs::write(&new, sealed::seal(&self.progress)?)?;
+            fs::File::open(&new)?.sync_all()?;
+            fs::rename(&new, file)?;
+            self.saved = self.progress.clone();
+        }
+        Ok(())
+    }
+
+    /// Reads the new blocks and at most one older block, and updates the alert.
     fn step(
         &mut self,
         chain: &dyn ChainSource,
         resting_coins: &dyn Fn() -> Vec<Coin>,
         health: &Health,
     ) -> Result<(), ChainError> {
-        let newest = chain.tip()?.height.saturating_sub(BLOCKS_ABOVE);
-        let next = *self
-            .height
-            .get_or_insert(newest.saturating_sub(BLOCKS_BACK))
-            + 1;
-        if next > newest && self.spent.is_empty() {
+        let tip = chain.tip()?.height;
+        let deep = tip.saturating_sub(BLOCKS_ABOVE);
+        let done = (self.progress.height).unwrap_or(deep.saturating_sub(BLOCKS_BACK));
+        let older = (done < deep).then_some(done + 1);
+        let heights = Vec::from_iter(older.into_iter().chain(self.newest.max(deep) + 1..=tip));
+        if heights.is_empty() && self.progress.spent.is_empty() {
             return Ok(());
         }
         let coins = resting_coins();
-        let resting: BTreeSet<_> = coins.iter().map(|coin| coin.outpoint).collect();
-        if next <= newest {
-            let inputs = self.inputs(chain, next, coins)?;
-            self.spent.extend(inputs);
-            self.height = Some(next);
+        let resting = BTreeSet::from_iter(coins.iter().map(|coin| name(&coin.outpoint)));
+        for height in heights {
+            let inputs = self.inputs(chain, height, &coins)?;
+            let spent = inputs.iter().map(name).filter(|it| resting.contains(it));
+            self.progress.spent.extend(spent);
         }
+        (self.progress.height, self.newest) = (Some(older.unwrap_or(done)), tip);
         // This also ends the alert of a node that was behind, and has now learned of the payout.
-        self.spent.retain(|outpoint| resting.contains(outpoint));
-        match self.spent.first() {
-            Some((txid, vout)) => health.raise(
+        self.progress.spent.retain(|it| resting.contains(it));
+        self.alert(health);
+        Ok(())
+    }
+
+    fn alert(&self, health: &Health) {
+        match self.progress.spent.first() {
+            Some(coin) => health.raise(
                 CAUSE,
                 format!(
-                    "The wallet's coin {txid}:{vout} was spent without a payout, so the copayers' \
+                    "The wallet's coin {coin} was spent without a payout, so the copayers' \
                      keys may have been stolen. Run `dctrl audit` to check all coins."
                 ),
             ),
             None => health.clear(CAUSE),
         }
-        Ok(())
     }
 
     /// What the block at this height spends, at least of these coins.
@@ -103,12 +151,12 @@ impl CoinWatch {
         &mut self,
         chain: &dyn ChainSource,
         height: u32,
-        coins: Vec<Coin>,
+        coins: &[Coin],
     ) -> Result<Vec<(Hash, u32)>, ChainError> {
         if coins.is_empty() {
             return Ok(Vec::new());
         }
-        let scripts = coins.into_iter().map(|coin| coin.script);
+        let scripts = coins.iter().map(|coin| coin.script.clone());
         let new: Vec<_> = scripts
             .filter(|it| self.scripts.insert(it.clone()))
             .collect();
@@ -130,8 +178,8 @@ mod tests {
     use super::*;
     use crate::{Output, Transaction, model::SimChain};
 
-    #[test]
-    fn spending_a_free_coin_raises_an_alert_until_a_payout_explains_it() {
+    /// A chain whose newest block spends the second of two coins.
+    fn robbed() -> (SimChain, [Coin; 2]) {
         let mut chain = SimChain::default();
         let [kept, stolen] = [1, 2].map(|byte| Coin {
             outpoint: (chain.pay(vec![byte], 1_000).unwrap().txid, 0),
@@ -149,15 +197,42 @@ mod tests {
             }],
         };
         chain.submit(theft).unwrap();
-        chain.mine(1 + BLOCKS_ABOVE).unwrap();
+        chain.mine(1).unwrap();
+        (chain, [kept, stolen])
+    }
+
+    #[test]
+    fn spending_a_free_coin_raises_an_alert_at_once_and_until_a_payout_explains_it() {
+        let (chain, coins) = robbed();
         let (mut watch, health) = (CoinWatch::default(), Health::default());
-        let both = || vec![kept.clone(), stolen.clone()];
-        for is_ok in [true, false, false] {
-            watch.step(&chain, &both, &health).unwrap();
-            assert_eq!(health.is_ok(), is_ok);
+        for _ in 0..2 {
+            watch.step(&chain, &|| coins.to_vec(), &health).unwrap();
+            assert!(health.troubles()[0].contains(&coins[1].outpoint.0.to_string()));
         }
-        assert!(health.troubles()[0].contains(&stolen.outpoint.0.to_string()));
-        watch.step(&chain, &|| vec![kept.clone()], &health).unwrap();
+        watch
+            .step(&chain, &|| coins[..1].to_vec(), &health)
+            .unwrap();
         assert!(health.is_ok());
+    }
+
+    #[test]
+    fn a_restart_neither_forgets_a_theft_nor_skips_one() {
+        for is_noticed in [true, false] {
+            let (mut chain, coins) = robbed();
+            let folder = tempfile::tempdir().unwrap();
+            let (file, mut watch) = (folder.path().join("coins"), CoinWatch::default());
+            // If the ledger does not have the coin yet, only the second reading can find the theft.
+            let known = || coins[..=usize::from(is_noticed)].to_vec();
+            watch.step(&chain, &known, &Health::default()).unwrap();
+            watch.save(&file).unwrap();
+            chain.mine(50).unwrap();
+            let (mut watch, health) = (CoinWatch::open(&file), Health::default());
+            watch.alert(&health);
+            assert_eq!(health.is_ok(), !is_noticed);
+            for _ in 0..2 {
+                watch.step(&chain, &|| coins.to_vec(), &health).unwrap();
+            }
+            assert!(!health.is_ok());
+        }
     }
 }

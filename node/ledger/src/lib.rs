@@ -80,6 +80,11 @@ static FEATURES: &[(u32, &[&Feature])] = &[(0, IN_EVERY_VERSION), (4, SINCE_VERS
 static SINCE_VERSION_4: &[&Feature] = &[
     &vending::vends::quotes::FEATURE,
     &vending::incidents::FEATURE,
+    &money::payouts::stops::FEATURE,
+    &money::provisional::counted::FEATURE,
+    &money::provisional::crowds::FEATURE,
+    &money::provisional::withheld::FEATURE,
+    &club::dues::former::FEATURE,
 ];
 
 static IN_EVERY_VERSION: &[&Feature] = &[

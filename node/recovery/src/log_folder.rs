@@ -22,6 +22,8 @@ pub const EVENTS: &str = "events";
 pub const ADDRESS: &str = "own-address";
 /// The chain notifier's cursor.
 pub const CURSOR: &str = "chain.cursor";
+/// How far the wallet's coins have been checked, and which were spent without a payout.
+pub const COINS: &str = "coins.cursor";
 /// The extension of files with verified rosters.
 pub const ROSTERS_SUFFIX: &str = "rosters";
 /// The extension of files with the current nodes' endpoints.

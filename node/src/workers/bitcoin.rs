@@ -143,6 +143,7 @@ impl BitcoinWorkers {
         Ok(coin_watch::start(
             &self.backends,
             self.chain_genesis()?,
+            self.config.log.dir.join(log_folder::COINS),
             resting_coins,
         )?)
     }

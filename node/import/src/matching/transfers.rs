@@ -20,7 +20,7 @@ use dctrl_proto::action::{Description, Payload};
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::{
     BankBooking, BankUndo, BookLine, BooksAdd, BooksAssign, BooksBalances, BooksRemove, BooksSet,
-    Club, DirectDebit, GetClubRequest, MembershipView,
+    Club, DirectDebit, GetClubRequest, MemberId, MembershipView,
 };
 use dctrl_ui::club_reader::ClubReader;
 
@@ -148,6 +148,12 @@ impl Review {
 }
 
 impl Matcher<'_> {
+    /// Whether a member was released or has moved on, so that the club cannot reach their invoices.
+    fn is_former(&self, id: &MemberId) -> bool {
+        let mut all = self.members.iter().filter_map(|it| it.membership.as_ref());
+        all.all(|it| it.member_id != id || it.released)
+    }
+
     /// Finds the dues and top-ups among the transfers. Those in the lines that are `compared` may
     /// have been booked before, without a line in the books.
     async fn match_dues<R: ClubReader>(
@@ -172,7 +178,7 @@ impl Matcher<'_> {
             .iter()
             .filter(|it| it.transfer.amount < 0 && it.recorded_for.is_empty());
         let returning = BTreeSet::from_iter(returning.flat_map(Candidate::member_ids));
-        for id in returning {
+        for id in returning.into_iter().filter(|id| !self.is_former(id)) {
             let invoices = reader.read_membership(id.clone()).await?.invoices;
             dues.entry(id)
                 .or_default()

@@ -16,6 +16,7 @@ pub(crate) mod card;
 pub(crate) mod chain;
 mod dated;
 mod dunning;
+pub(crate) mod former;
 pub(crate) mod in_currency;
 pub(crate) mod invoices;
 pub(crate) mod issue;
@@ -163,6 +164,7 @@ impl File {
     /// Issues, collects, reminds and locks what is due, and keeps it all.
     pub(crate) fn close(mut self, scope: &mut Scope<'_>) {
         let before = dated::follow_terms(scope, &mut self);
+        former::bill(scope, &mut self);
         rebilling::offset(scope, &mut self);
         money::collect(scope, &mut self);
         while (!self.has_leapt && issue::next(scope, &mut self))

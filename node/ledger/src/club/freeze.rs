@@ -75,7 +75,7 @@ pub(crate) fn begin(scope: &mut Scope<'_>, caller: &Caller) {
     freeze.keys.dedup();
     freeze.ends_ms = 0;
     save(scope, &member.id, Some(freeze));
-    requests::cancel(scope, &member.id);
+    requests::cancel_all(scope, &member.id);
     fobs::authority::device_lost(scope, &member.id);
 }
 

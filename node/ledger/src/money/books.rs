@@ -56,6 +56,9 @@ pub(crate) const TABS: &str = "liability:tab:";
 pub(crate) const CLAIMS: &str = "liability:claim:";
 /// What is set aside for refunds, by refund.
 pub(crate) const REFUNDS: &str = "liability:refund:";
+/// Sats of a tab that are set aside until they are final, by member, and the text of that entry.
+pub(crate) const WAITING: &str = "liability:waiting:";
+pub(crate) const WAITS: &str = "set aside until it is final";
 /// Shares of the sales, by member.
 pub(crate) const SHARES: &str = "liability:share:";
 /// Reserved for payouts and their fees, by payout.

@@ -137,6 +137,7 @@ fn conclude(scope: &mut Scope<'_>, mut payment: Payment) {
 pub(crate) fn keep(scope: &mut Scope<'_>, before: &Payment, payment: Payment) {
     scope.put(payment_key(&payment), &payment);
     payouts::payment_changed(scope, &payment);
+    provisional::counted::count(scope, &payment);
     if is_changed(before, &payment) {
         scope.emit_record(records::payment(payment));
     }

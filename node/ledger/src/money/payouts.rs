@@ -53,6 +53,7 @@ mod sign;
 mod source;
 pub(crate) mod splits;
 mod standing;
+pub(crate) mod stops;
 
 pub(crate) use actions::propose::Proposed;
 pub(crate) use awaits::approvals_missing;
@@ -192,6 +193,11 @@ pub(crate) fn current(payout: &Payout) -> &PayoutVersion {
 /// The version with this id.
 pub(crate) fn version_of<'p>(payout: &'p Payout, txid: &[u8]) -> Option<&'p PayoutVersion> {
     payout.versions.iter().find(|version| version.txid == txid)
+}
+
+/// Whether one of its transactions has all signatures, so that anybody can broadcast it.
+fn is_signed(payout: &Payout) -> bool {
+    payout.versions.iter().any(|it| !it.transaction.is_empty())
 }
 
 /// Whether nothing can happen to it any more, but that the chain undoes it.

@@ -5,13 +5,16 @@
 //! leave the federation. The marks are removed when the payment is final. If it vanishes instead,
 //! [`reversal`] takes the sats back from wherever they are.
 
+pub(crate) mod counted;
+pub(crate) mod crowds;
 pub(crate) mod follow;
 mod marks;
 mod overdrafts;
 pub(crate) mod payer;
 pub(crate) mod reversal;
-mod withheld;
+pub(crate) mod withheld;
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{MemberId, Payment, PaymentState, Refusal, Sats, SignedSats};
 use prost::Message;
 
@@ -26,6 +29,7 @@ use crate::core::tables;
 use crate::identity::responsibility;
 use crate::money::payments::booking::reference;
 use crate::money::{books, payments};
+pub(crate) use counted::untraced_sats;
 use marks::Mark;
 pub(crate) use marks::SUMS;
 
@@ -40,8 +44,6 @@ const SURE_SINCE: &[u8] = b"provisional-sure-since";
 const STEP_MARKS_MAX: usize = 64;
 /// The most provisional payments behind one sale or invoice, since each is split among its shares.
 const SHARED_PAYMENTS_MAX: usize = 32;
-/// The most confirming payments that are read for a payout.
-const CONFIRMING_READ_MAX: usize = 10_000;
 
 pub(crate) static FEATURE: Feature = Feature {
     name: "provisional",
@@ -123,6 +125,7 @@ fn release(scope: &mut Scope<'_>, reference: &str) {
             return scope.delete(text(TRACES, reference));
         };
         marks::remove(scope, &mark);
+        crowds::hand_back(scope, &mark);
         // Only now can a share be set off against its member's debt as an operator.
         if let Some(id) = mark.account.strip_prefix(books::SHARES)
             && responsibility::is_enforced(&scope.view())
@@ -157,6 +160,14 @@ pub(crate) fn final_part(view: &View<'_>, account: &str, wanted: Sats) -> Sats {
     }
 }
 
+/// How much of an account stays in it while final and unbacked sats are paid out.
+pub(crate) fn left_behind(view: &View<'_>, account: &str) -> Sats {
+    match view.has(Change::GiftsDelayNothing) {
+        true => sats(view, account),
+        false => Sats::ZERO,
+    }
+}
+
 /// Refuses to let sats leave the books unless they are final.
 pub(crate) fn require_final(view: &View<'_>, account: &str, wanted: Sats) -> Result<(), Refusal> {
     let waiting = wanted - final_part(view, account, wanted);
@@ -186,23 +197,9 @@ pub(crate) fn require_few(view: &View<'_>, account: &str, wanted: Sats) -> Resul
     })
 }
 
-fn confirming(state: &dyn StateRead) -> impl Iterator<Item = Payment> {
-    tables::rows(state, payments::keys::CONFIRMING)
-        .take(CONFIRMING_READ_MAX)
-        .filter_map(|outpoint| payments::find(state, &outpoint))
-        .filter(|payment| payment.booked)
-}
-
-/// The sats that are not final and could be in any account. They were counted under an older
-/// protocol version, or had been final before a deep reorganisation.
-pub(crate) fn untraced_sats(view: &View<'_>) -> Sats {
-    let untraced = confirming(view.state).filter(|payment| !is_traced(view, payment));
-    untraced.map(|payment| payment.amount_sats).sum()
-}
-
 /// How much of the federation's own money in the wallet is not final.
 pub(crate) fn income_sats(view: &View<'_>) -> Sats {
-    let all: Sats = confirming(view.state).map(|it| it.amount_sats).sum();
+    let all = counted::confirming_sats(view);
     (all.signed() - SignedSats(marks::IN_BALANCES.sum(view.state))).positive_part()
 }
 

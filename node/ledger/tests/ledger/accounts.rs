@@ -159,6 +159,25 @@ fn credit_and_the_daily_limit_bound_what_a_member_spends() {
 }
 
 #[test]
+fn a_balance_has_a_daily_limit_unless_the_site_chooses_none() {
+    let mut all = hall(json!({}));
+    all.pay_in(50_000);
+    let price = json!({"price_fiat": {"currency": "EUR", "minor_units": 5_000}});
+    let product = json!({"id": "bar", "name": "Bar", "price": price});
+    all.does(
+        OPERATOR,
+        "product.set",
+        json!({"product": product, "expected_version": 1}),
+    );
+    assert_eq!(
+        [(); 3].map(|()| all.buy_bar(Outcome::Dispensed)),
+        ["", "", "account.day"]
+    );
+    all.set_terms(json!({"no_day_limit": true}));
+    assert_eq!(all.buy_bar(Outcome::Dispensed), "");
+}
+
+#[test]
 fn only_the_sites_cashiers_book_and_read_and_only_for_its_own_people() {
     let mut all = hall(json!({}));
     let amount = of_bob(json!({"amount": 5}));

@@ -243,20 +243,13 @@ fn a_private_site_is_like_none_for_who_has_no_role_there() {
 }
 
 #[test]
-fn a_member_leaves_once_the_tab_is_at_zero() {
+fn a_member_leaves_despite_a_gift_and_can_still_take_it_out() {
     let mut federation = two_sites();
     cash(&mut federation, "bob", 10).unwrap();
-    assert_eq!(
-        federation.says(BOB, "member.leave", &json!({})),
-        "member.tab"
-    );
-    federation.says(
-        BOB,
-        "tab.transfer",
-        &json!({"to_member_id": "alice", "sats": 10}),
-    );
     assert_eq!(
         [BOB, BOB, OTTO].map(|by| federation.says(by, "member.leave", &json!({}))),
         ["", "member.status", "member.together"]
     );
+    let rest = json!({"to_member_id": "alice", "sats": 10});
+    federation.does(BOB, "tab.transfer", rest);
 }

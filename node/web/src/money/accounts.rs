@@ -187,6 +187,7 @@ pub(crate) fn settings(admin: &Admin) -> Markup {
         "terms.credit_limit",
         "terms.low_balance",
         "terms.day_limit",
+        "terms.no_day_limit",
         "terms.everyday_limit",
         "terms.offline_",
         "terms.self_service",

@@ -116,7 +116,7 @@ pub struct SetArgs {
     /// Members get an email when their balance falls below this
     #[arg(long, value_name = "AMOUNT")]
     low_balance: Option<String>,
-    /// The most that a member can spend in a day; 0 for no limit
+    /// The most that a member can spend in a day, or `none` for no limit [default: 100]
     #[arg(long, value_name = "AMOUNT")]
     day_limit: Option<String>,
     /// The daily limit for members who have signed in without full rights [default: 50]
@@ -392,10 +392,14 @@ async fn set(context: &mut Context, args: SetArgs) -> Result<(), Failure> {
     if terms.currency.is_empty() {
         return Err(no_accounts(&args.site));
     }
+    if let Some(typed) = &args.day_limit {
+        terms.no_day_limit = typed == "none";
+    }
+    let day_limit = args.day_limit.filter(|_| !terms.no_day_limit);
     for (field, typed) in [
         (&mut terms.credit_limit, args.credit_limit),
         (&mut terms.low_balance, args.low_balance),
-        (&mut terms.day_limit, args.day_limit),
+        (&mut terms.day_limit, day_limit),
         (&mut terms.everyday_limit, args.everyday_limit),
         (&mut terms.offline_allowance, args.offline_allowance),
     ] {

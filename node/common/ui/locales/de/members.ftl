@@ -74,7 +74,7 @@ refusal-member-quota = Mehr Mitglieder können die Standorte eines Betreibers ni
 refusal-member-role = Eine Rolle ist unbekannt oder doppelt angegeben.
 refusal-member-status = Das geht nur mit einer aktiven Mitgliedschaft, und eine der beteiligten ist es nicht. Wende dich an einen Betreiber.
 refusal-member-suspend = Das geht nur bei anderen Mitgliedern, die nicht ausgetreten sind.
-refusal-member-tab = Dein Bitcoin-Guthaben muss zuerst ausgeglichen sein. Bezahle, was du schuldest, und lass dir einen Rest auszahlen oder gib ihn weiter.
+refusal-member-tab = Dein Bitcoin-Guthaben muss zuerst ausgeglichen sein. Bezahle, was du schuldest.
 refusal-member-together = Das kannst du nicht allein entscheiden. Dazu braucht es einen Beschluss der Betreiber, oder die betroffene Person tut es selbst.
 
 ## Search

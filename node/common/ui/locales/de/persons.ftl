@@ -250,6 +250,7 @@ data-field-name = Name
 data-field-network = Netzwerk
 data-field-new-pin-until = Neue PIN wählbar bis
 data-field-next-on = Nächste Abrechnung ab
+data-field-no-day-limit = Kein Tageslimit
 data-field-node = Knoten
 data-field-not-final = Noch nicht endgültig
 data-field-not-shown = Nicht angezeigt

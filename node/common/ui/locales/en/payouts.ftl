@@ -149,6 +149,7 @@ recorded-payout-signed = Signed by { $names }: version { $version }.
 recorded-payout-fee = Version { $version } pays { $sats } sats of fee.
 recorded-payout-taken-back = Taken back: { $reason }
 recorded-payout-version-takes-back = Version { $version } takes everything back: { $reason }
+recorded-payout-refund-stopped = A member has stopped their refund by a freeze.
 recorded-payout-lifts = Lifts version { $version } of { $id }.
 recorded-payout-not-approved = Not approved in time.
 recorded-payout-settled = Version { $version } is settled.

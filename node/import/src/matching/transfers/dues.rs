@@ -40,7 +40,7 @@ pub(super) struct Dues {
 
 pub(super) fn of_members(all: &[MembershipView]) -> BTreeMap<MemberId, Dues> {
     let one = |view: &MembershipView| {
-        let membership = view.membership.clone()?;
+        let membership = view.membership.clone().filter(|it| !it.released)?;
         let invoices = view.open.iter().cloned().map(Invoice::from).collect();
         Some((
             membership.member_id.clone(),
@@ -71,10 +71,6 @@ impl Dues {
         };
         self.invoices = own.map(invoice).collect();
         self.invoices.reverse();
-    }
-
-    pub(super) fn is_released(&self) -> bool {
-        self.membership.released
     }
 
     /// What is open of each invoice, in the order in which they are paid.

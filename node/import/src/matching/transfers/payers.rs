@@ -239,6 +239,11 @@ impl<'m> Payers<'m> {
         if let Some((id, _)) = self.views.get_key_value(word) {
             return Ok(id.clone());
         }
+        // A member who has moved to another club is no longer listed, but their debit can return.
+        let debited = self.debits().flat_map(|debit| &debit.items);
+        if let Some(id) = debited.map(DebitItem::member_id).find(|id| *id == *word) {
+            return Ok(id);
+        }
         let name = name_key(typed);
         let is_meant =
             |it: &PersonalDetails| it.mail.eq_ignore_ascii_case(word) || name_key(&it.name) == name;

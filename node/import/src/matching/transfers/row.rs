@@ -196,7 +196,7 @@ impl Booker<'_> {
             sender: recorded::sender(it),
             ..BankBooking::default()
         };
-        self.require_accepted(&booking)
+        self.require_accepted(&booking, is_decided)
             .map_err(|why| Skipped::Why(unfit, why))?;
         Ok(booking)
     }
@@ -325,7 +325,7 @@ impl Booker<'_> {
     }
 
     /// Says what the ledger would refuse.
-    fn require_accepted(&self, it: &BankBooking) -> Result<(), String> {
+    fn require_accepted(&self, it: &BankBooking, is_decided: bool) -> Result<(), String> {
         let Matcher { club, now_ms, .. } = self.matcher;
         if it.booked_on > club.latest_booking_day(*now_ms).to_string() {
             return Err(t!("transfers-its-day-has-not"));
@@ -340,7 +340,11 @@ impl Booker<'_> {
             ..
         } in it.parts.iter().filter(|part| !part.to_balance)
         {
-            let Some(dues) = self.dues.get(name).filter(|dues| !dues.is_released()) else {
+            let Some(dues) = self.dues.get(name) else {
+                // Only the ledger knows what a former member has paid, and what they owe.
+                if is_decided {
+                    continue;
+                }
                 return Err(t!("transfers-membership-of-is-not", name = name));
             };
             if it.returned && *amount > dues.returnable() {
@@ -374,10 +378,8 @@ impl Booker<'_> {
     fn apply(&mut self, it: &BankBooking) -> String {
         let (club, mut said) = (self.matcher.club, Vec::new());
         for part in &it.parts {
-            let (amount, dues) = (
-                self.money(part.amount),
-                self.dues.entry(part.member_id.clone()).or_default(),
-            );
+            let (amount, mut unknown) = (self.money(part.amount), Dues::default());
+            let dues = self.dues.get_mut(&part.member_id).unwrap_or(&mut unknown);
             let what = match (it.returned, part.to_balance) {
                 (true, true) => t!("transfers-takes-off-balance", amount = amount),
                 (false, true) => t!("transfers-tops-up-balance"),

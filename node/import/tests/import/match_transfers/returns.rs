@@ -62,3 +62,19 @@ fn the_next_debit_pays_its_own_invoice_after_an_earlier_one_has_come_back() {
         &["Pay: b.0001", "Pay: Undoes", "Pay: b.0002"],
     );
 }
+
+#[test]
+fn the_debit_of_a_member_who_was_released_or_has_moved_can_be_taken_back() {
+    for has_moved in [false, true] {
+        let mut lab = debited();
+        lab.members[1].membership.as_mut().unwrap().released = true;
+        if has_moved {
+            lab.members.remove(1);
+        }
+        let back = Transfer {
+            is_return: true,
+            ..transfer(3, -2000, "", "Widerspruch")
+        };
+        says(lab.import(&[back], "1=b:20"), &["Pay: Undoes…20.00"]);
+    }
+}

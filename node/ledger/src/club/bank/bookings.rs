@@ -11,7 +11,7 @@ use dctrl_proto::v1::{
 };
 
 use super::{BOOKINGS, IMPORTS, corrections, for_treasurer, numbered};
-use crate::club::dues::{self, File, invoices, money};
+use crate::club::dues::{self, File, former, invoices, money};
 use crate::club::member_records::merge::survivor;
 use crate::club::{clubs, treasury};
 use crate::core::caller::Caller;
@@ -55,6 +55,9 @@ pub(in crate::club) fn require_part(
         let terms = dues::in_currency::account_terms(state, club)
             .ok_or_else(|| precond(reason!("account.terms/currency")))?;
         return accounts::require_holder(state, &terms, &club.site_id, id);
+    }
+    if let Some(former) = former::find(view, &club.site_id, id) {
+        return former::require_transfer(state, &former, part.amount, goes_back);
     }
     let membership = club_records::membership(state, id)
         .ok()
@@ -104,51 +107,53 @@ pub(in crate::club) fn post(
         postings,
         ..SiteEntry::default()
     };
-    for BankPart {
-        member_id,
-        amount,
-        to_balance,
-        invoice_id,
-    } in &booking.parts
-    {
-        let member_id = &survivor(&scope.view(), &club.site_id, member_id);
-        if *to_balance {
-            let account = named(books::MEMBERS, member_id);
-            journal::post(
-                scope,
-                entry(
-                    member_id,
-                    journal::transfer(against, &account, signed(*amount, goes_back)),
-                ),
-            );
+    for part in &booking.parts {
+        let member_id = &survivor(&scope.view(), &club.site_id, &part.member_id);
+        let amount = signed(part.amount, goes_back);
+        let into = |kind| {
+            let postings = journal::transfer(against, &named(kind, member_id), amount);
+            entry(member_id, postings)
+        };
+        if part.to_balance {
+            journal::post(scope, into(books::MEMBERS));
             dues::review(scope, member_id);
-            continue;
+        } else if let Some(former) = former::find(&scope.view(), &club.site_id, member_id) {
+            former::count(scope, &former, amount);
+            journal::post(scope, into(books::DUES_CREDIT));
+        } else {
+            let mut file = File::of(scope, member_id);
+            (file.is_undoing, file.account) = (is_undone, against);
+            post_dues(scope, file, booking, part);
         }
-        let mut file = File::of(scope, member_id);
-        file.booked_on.clone_from(&booking.booked_on);
-        (file.is_undoing, file.account) = (is_undone, against);
-        file.returned_invoice_id.clone_from(invoice_id);
-        if is_undone && let Ok(fee) = invoices::find(scope, &booking.fee_invoice_id) {
-            money::withdraw_fee(scope, &mut file, fee);
-        }
-        // If the bank names the invoice, the debits of other open ones may still be on their way.
-        let others = file.open.iter().map(|one| one.id.clone());
-        let pending =
-            BTreeSet::from_iter(others.filter(|id| !invoice_id.is_empty() && id != invoice_id));
-        dues::apply_transfer(scope, &mut file, &booking.id, *amount, goes_back);
-        if goes_back && !is_undone {
-            let open = file
-                .open
-                .iter_mut()
-                .filter(|one| !pending.contains(&one.id));
-            money::mark_returned(scope, open, &booking.booked_on);
-        }
-        file.close(scope);
     }
     if booking.fee > 0 {
         let postings = journal::transfer(books::BANK_FEES, against, signed(booking.fee, is_undone));
         journal::post(scope, entry(&MemberId::NONE, postings));
     }
+}
+
+/// Applies a part of a booking to its member's invoices.
+fn post_dues(scope: &mut Scope<'_>, mut file: File, booking: &BankBooking, part: &BankPart) {
+    let (is_undone, invoice_id) = (file.is_undoing, &part.invoice_id);
+    let goes_back = booking.returned != is_undone;
+    file.booked_on.clone_from(&booking.booked_on);
+    file.returned_invoice_id.clone_from(invoice_id);
+    if is_undone && let Ok(fee) = invoices::find(scope, &booking.fee_invoice_id) {
+        money::withdraw_fee(scope, &mut file, fee);
+    }
+    // If the bank names the invoice, the debits of other open ones may still be on their way.
+    let others = file.open.iter().map(|one| one.id.clone());
+    let pending =
+        BTreeSet::from_iter(others.filter(|id| !invoice_id.is_empty() && id != invoice_id));
+    dues::apply_transfer(scope, &mut file, &booking.id, part.amount, goes_back);
+    if goes_back && !is_undone {
+        let open = file
+            .open
+            .iter_mut()
+            .filter(|one| !pending.contains(&one.id));
+        money::mark_returned(scope, open, &booking.booked_on);
+    }
+    file.close(scope);
 }
 
 pub(in crate::club) fn check(it: &BankBooking) -> Result<(), Refusal> {

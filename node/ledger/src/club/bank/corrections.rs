@@ -31,10 +31,15 @@ pub(in crate::club) fn require_correctable(
 fn undoable(view: &View<'_>, site_id: &SiteId, it: &BankBooking) -> BankBooking {
     let mut rest = it.clone();
     rest.parts.retain_mut(|part| {
-        let membership =
-            club_records::membership(view.state, &survivor(view, site_id, &part.member_id));
+        let id = &survivor(view, site_id, &part.member_id);
+        let membership = club_records::membership(view.state, id);
         if let (Ok(membership), false) = (membership, it.returned || part.to_balance) {
-            part.amount = part.amount.min(dues::returnable(view.state, &membership));
+            part.amount = part
+                .amount
+                .min(match dues::former::find(view, site_id, id) {
+                    Some(former) => dues::former::returnable(view.state, &former),
+                    None => dues::returnable(view.state, &membership),
+                });
         }
         part.amount > 0
     });

@@ -1,5 +1,6 @@
 //! Who may spend how much from a site account.
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{AccountTerms, KeyLimits, MemberId, Refusal, Sats, SiteId};
 
@@ -65,9 +66,9 @@ pub(crate) fn is_within_day(
         &accounts::account(view.state, terms, member_id),
         view.time_ms,
     );
-    terms.day_limit == 0
-        || amount <= 0
-        || spent.saturating_add_signed(amount) <= terms.day_limit + extra
+    let limit = (terms.spending_limit())
+        .filter(|_| terms.day_limit > 0 || view.has(Change::StandardDayLimit));
+    amount <= 0 || limit.is_none_or(|most| spent.saturating_add_signed(amount) <= most + extra)
 }
 
 /// The sum that all of a member's keys with limits share in these books, and where it is counted.

@@ -249,10 +249,15 @@ fn gather(scope: &mut Scope<'_>, entry: &JournalEntry, moves: &[Move<'_>]) -> Fl
         Some((debt, _)) => First::Own(&debt.operator_id),
         None => First::Unbacked,
     };
+    let is_refund = moves.iter().any(|one| one.is_credit_to(&[books::REFUNDS]));
     for one in moves {
         let (before, after) = one.credit();
         if after < before {
-            let draw = |own: &mut Parts| own.draw(before, before - after, first);
+            let usable = match is_refund {
+                true => refundable(scope, one.account, before, before - after),
+                false => before,
+            };
+            let draw = |own: &mut Parts| own.draw(usable, before - after, first);
             flow.parts
                 .extend(unbacked::change(scope, one.account, draw));
         }
@@ -268,6 +273,21 @@ fn gather(scope: &mut Scope<'_>, entry: &JournalEntry, moves: &[Move<'_>]) -> Fl
     flow
 }
 
+/// How much of a balance a refund of `sats` draws on. It takes sats that are not final, and waits for
+/// them, only if they make up at least half of what the final ones leave open.
+fn refundable(scope: &Scope<'_>, account: &str, balance: Sats, sats: Sats) -> Sats {
+    let not_final = provisional::left_behind(&scope.view(), account);
+    if not_final == Sats::ZERO {
+        return balance;
+    }
+    let others = balance.saturating_sub(not_final);
+    let open = sats.saturating_sub(others.saturating_sub(unbacked::of(scope, account).sum()));
+    match not_final + not_final < open {
+        true => others,
+        false => balance,
+    }
+}
+
 /// A payout mixes what it pays. It keeps each account's parts aside, or proposing and cancelling
 /// one would trade unbacked sats for backed ones.
 fn follow_payout(scope: &mut Scope<'_>, payout: &str, moves: &[Move<'_>]) {
@@ -275,7 +295,9 @@ fn follow_payout(scope: &mut Scope<'_>, payout: &str, moves: &[Move<'_>]) {
     for one in moves {
         let (before, after) = one.credit();
         if after < before {
-            let draw = |own: &mut Parts| own.draw(before, before - after, First::Backed);
+            let usable =
+                before.saturating_sub(provisional::left_behind(&scope.view(), one.account));
+            let draw = |own: &mut Parts| own.draw(usable, before - after, First::Backed);
             let parts = unbacked::change(scope, one.account, draw);
             if !parts.all.is_empty() {
                 scope.put(key(one.account), &parts);

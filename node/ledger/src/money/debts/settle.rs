@@ -19,7 +19,7 @@ use crate::money::{books, provisional, tabs};
 pub(crate) const LIGHTNING_TEXT: &str = "Lightning settled";
 const TEXT: &str = "debt settled";
 /// The entries with these texts take backed sats.
-pub(super) const TEXTS: [&str; 3] = [LIGHTNING_TEXT, TEXT, books::TAKEN_BACK];
+pub(super) const TEXTS: [&str; 4] = [LIGHTNING_TEXT, TEXT, books::TAKEN_BACK, books::WAITS];
 
 /// The most cash boxes paid off by one action, and by one share.
 const CASH_BOXES_MAX: usize = 1_000;

@@ -3,6 +3,7 @@
 //! A booked payment is in `asset:bitcoin` while it is in a block, and in `asset:unconfirmed` while
 //! it waits for one. If it is in neither, it is charged back to the payer.
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::PaymentState::{self, Confirmed, Final, Reorged, Seen};
 use dctrl_proto::v1::{Payment, Policy};
 
@@ -115,7 +116,12 @@ pub(crate) fn is_deep(policy: &Policy, payment: &Payment) -> bool {
     }
 }
 
-/// Whether the account of a sale or of dues can take this payment now. It always takes a final one.
+/// Whether the account of a sale or of dues can take this payment now. It always takes a final one,
+/// and one that is larger than all that crowd it. Each of those doubles their sum, so they stay few.
 pub(crate) fn has_room(scope: &Scope<'_>, payment: &Payment, account: &str) -> bool {
-    payment.state() == Final || !provisional::is_crowded(&scope.view(), account)
+    let view = scope.view();
+    payment.state() == Final
+        || !provisional::is_crowded(&view, account)
+        || (view.has(Change::GiftsDelayNothing)
+            && payment.amount_sats > provisional::sats(&view, account))
 }

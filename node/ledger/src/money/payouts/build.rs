@@ -132,6 +132,41 @@ pub(crate) fn again(
     next(view, payout, recipients, fee_rate, kind)
 }
 
+/// The same inputs at the same rate for only some of the recipients, if such a transaction can be
+/// made. No earlier one is complete, so it need not outbid any.
+pub(super) fn for_fewer(
+    view: &View<'_>,
+    payout: &Payout,
+    recipients: &[PayoutRecipient],
+) -> Option<PayoutVersion> {
+    let (before, rules) = (current(payout), rules(view.genesis));
+    require_another(payout, false).ok()?;
+    let terms = Terms {
+        recipients: outputs(view, recipients).ok().filter(|it| !it.is_empty())?,
+        fee_rate: before.fee_rate,
+        fee_sats_min: 0,
+        fee_sats_max: rules.fee_sats_max.0,
+        // The fee has been accepted already, although it is now a larger part of what is paid.
+        fee_bps_max: u32::MAX,
+        change_index: change_index(view, before),
+        lock_time: payments::tip(view.state).height,
+    };
+    let must: Vec<Coin> = before.inputs.iter().map(coins::coin).collect();
+    let wallet = spender(view, must.first()?, terms.change_index);
+    let plan = plan_over(&wallet, &must, &[], &terms).ok()?;
+    Some(PayoutVersion {
+        number: next_number(payout),
+        kind: PayoutKind::Payment.into(),
+        fee_note: before.fee_note.clone(),
+        ..version(&plan, &terms)
+    })
+}
+
+fn next_number(payout: &Payout) -> u32 {
+    let listed = u32::try_from(payout.versions.len()).expect("a payout has few versions");
+    listed + payout.versions_dropped + 1
+}
+
 /// Everything that the version before spends, back to the wallet.
 pub(crate) fn cancellation(view: &View<'_>, payout: &Payout) -> Result<PayoutVersion, Refusal> {
     next(view, payout, Vec::new(), 0, PayoutKind::Cancel)
@@ -184,8 +219,7 @@ fn next(
         }
         size = needed + GROWTH_BYTES;
     };
-    let listed = u32::try_from(payout.versions.len()).expect("a payout has few versions");
-    version.number = listed + payout.versions_dropped + 1;
+    version.number = next_number(payout);
     version.set_kind(kind);
     version.fee_note = if terms.fee_rate < fee_rate {
         "the highest fee that taking back may have".to_owned()

@@ -74,6 +74,7 @@ fn drop_versions(scope: &mut Scope<'_>, mut payout: Payout, first: usize, detail
     let dropped = payout.versions.split_off(first);
     payout.versions_dropped += u32::try_from(dropped.len()).expect("a payout has few versions");
     let version = current(&payout).clone();
+    super::stops::return_to(scope, &mut payout, &version);
     coins::lock(scope, &mut payout, &version);
     let paid = match version.kind() {
         PayoutKind::Cancel => Sats::ZERO,

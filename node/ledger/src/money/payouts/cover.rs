@@ -118,7 +118,7 @@ pub(crate) fn require_cover(
     require_spare(view, expense > Sats::ZERO, expense + fee_sats)?;
     let owed = source.accounts.iter().zip(&source.recipients);
     let funds: Vec<PayoutFunds> = owed
-        .map(|(account, to)| funds(view.state, account, to.amount_sats))
+        .map(|(account, to)| funds(view, account, to.amount_sats))
         .collect();
     let unbacked: Sats = (funds.iter().flat_map(|one| &one.unbacked))
         .map(|part| part.sats)
@@ -154,6 +154,20 @@ pub(super) fn require_higher_fee(
     )
 }
 
+/// What the wallet lacks for its liabilities and its open payouts, counting only final income.
+pub(super) fn lacking_sats(view: &View<'_>) -> Sats {
+    (provisional::income_sats(view).signed() - figures(view.state).surplus_sats).positive_part()
+}
+
+/// Refuses to go on with an expense if the wallet could not spare it now.
+pub(super) fn require_still_covered(view: &View<'_>) -> Result<(), Refusal> {
+    require_liabilities(view, Sats::ZERO, Sats::ZERO, Sats::ZERO)?;
+    let lacks = lacking_sats(view);
+    ensure(lacks == Sats::ZERO || !is_checked(view), || {
+        precond(reason!("payout.cover/lost", lacks))
+    })
+}
+
 /// Enforces `cover_liabilities`. `expense` is the part of `pays` that nobody was owed.
 fn require_liabilities(
     view: &View<'_>,
@@ -184,7 +198,10 @@ fn require_spare(view: &View<'_>, is_expense: bool, sats: Sats) -> Result<(), Re
 }
 
 /// Whose money a recipient gets from an account, and where it came from.
-fn funds(state: &dyn StateRead, account: &str, sats: Sats) -> PayoutFunds {
+pub(super) fn funds(view: &View<'_>, account: &str, sats: Sats) -> PayoutFunds {
+    let state = view.state;
+    // Counting the sats that stay behind as paid leaves exactly the unbacked ones that are.
+    let sats = sats + provisional::left_behind(view, account);
     let member_id = match account.strip_prefix(books::REFUNDS) {
         Some(id) => tables::read(state, &tabs::keys::refund(id)).map(|it: Refund| it.member_id),
         None => account.strip_prefix(books::SHARES).map(MemberId::from),

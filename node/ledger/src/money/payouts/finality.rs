@@ -1,5 +1,6 @@
 //! Keeps payouts from paying what a reorganisation has taken away, or could still take.
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{Payout, Refund, Refusal, Sats};
 
 use crate::StateRead;
@@ -33,6 +34,10 @@ fn owed_sats(state: &dyn StateRead, accounts: &[String]) -> Sats {
 /// How many of an account's `sats` may be paid out: the final ones, unless their recipient is in debt.
 pub(super) fn payable(view: &View<'_>, account: &str, sats: Sats) -> Sats {
     match require_no_debts(view, &[account.to_owned()]) {
+        Ok(()) if view.has(Change::GiftsDelayNothing) => {
+            let balance = (-books::balance_sats(view.state, account)).positive_part();
+            sats.min(balance.saturating_sub(provisional::sats(view, account)))
+        }
         Ok(()) => provisional::final_part(view, account, sats),
         Err(_) => Sats::ZERO,
     }
@@ -58,10 +63,21 @@ pub(super) fn require(view: &View<'_>, accounts: &[String]) -> Result<(), Refusa
 /// A debt for a traced payment is no such doubt, since none of its sats are in the payout.
 /// Otherwise one recipient could stop everybody's payout by replacing a tiny payment.
 pub(super) fn require_still(view: &View<'_>, payout: &Payout) -> Result<(), Refusal> {
-    let is_signed = payout.versions.iter().any(|it| !it.transaction.is_empty());
-    if is_signed || payout.accounts.is_empty() {
+    if super::is_signed(payout) {
         return Ok(());
     }
+    if payout.accounts.is_empty() {
+        // Only a deep reorganisation counts, since anybody can make the surplus dip for a moment.
+        let is_in_doubt = view.has(Change::CoverIsRechecked)
+            && payout.reserved_sats > Sats::ZERO
+            && (!provisional::is_sure(view.state, payout.proposed_at_ms)
+                || provisional::untraced_sats(view) > Sats::ZERO);
+        return match is_in_doubt {
+            true => super::cover::require_still_covered(view),
+            false => Ok(()),
+        };
+    }
+    super::stops::require_none(view, payout)?;
     if !provisional::is_sure(view.state, payout.proposed_at_ms) {
         require_no_debts(view, &payout.accounts)?;
     }
@@ -92,15 +108,17 @@ pub fn payout_doubts(state: &dyn StateRead, payout: &Payout) -> PayoutDoubts {
     }
     let scope = Scope::present(state);
     let recipients_owe_sats = owed_sats(state, &payout.accounts);
-    let mut doubtful_sats = provisional::untraced_sats(&scope.view());
-    if payout.accounts.is_empty() {
+    let view = scope.view();
+    let doubtful_sats = if !payout.accounts.is_empty() {
+        provisional::untraced_sats(&view)
+    } else if provisional::is_sure(state, payout.proposed_at_ms) {
         // An expense is in doubt as far as the surplus would not cover it without such payments.
-        let not_final = doubtful_sats.max(provisional::income_sats(&scope.view()));
-        let uncovered = not_final.signed() - super::cover::figures(state).surplus_sats;
-        doubtful_sats = uncovered
-            .positive_part()
-            .min(not_final + missing_sats(state));
-    }
+        let in_doubt = provisional::income_sats(&view) + missing_sats(state);
+        super::cover::lacking_sats(&view).min(in_doubt)
+    } else {
+        // Vanished dues only reopen their invoice, so no account shows how much is missing.
+        super::cover::lacking_sats(&view)
+    };
     PayoutDoubts {
         recipients_owe_sats,
         doubtful_sats,

@@ -48,6 +48,9 @@ pub(crate) fn save(scope: &mut Scope<'_>, mut payout: Payout, detail: &str) {
     }
     expiry::schedule(scope, &payout);
     source::follow(scope, &payout);
+    if payout.settled {
+        super::stops::withdraw_left_out(scope, &payout);
+    }
     email::officers::payout_changed(scope, before.as_ref(), &payout);
     let silent = |payout: &Payout| Payout {
         votes: Vec::new(),
@@ -133,6 +136,11 @@ pub(crate) fn new_version(
     }
     coins::lock(scope, &mut payout, &version);
     money::reserve(scope, &mut payout, paid, version.fee_sats, detail);
+    if payout.sign_from_ms == 0 {
+        // Nobody can have signed the one before.
+        payout.versions.clear();
+        payout.versions_dropped += 1;
+    }
     payout.versions.push(version);
     save(scope, payout, detail);
 }

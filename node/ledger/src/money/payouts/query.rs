@@ -1,7 +1,5 @@
 //! Payouts, and the addresses that may be paid.
 
-use std::collections::BTreeSet;
-
 use dctrl_proto::v1::{
     AllowedAddress, ChangeCoin, MailKind, Outpoint, Payout, PayoutState, Refusal, Sats,
 };
@@ -90,62 +88,38 @@ pub struct WalletCoin {
 /// All outputs that the books count as the wallet's.
 #[must_use]
 pub fn coins(state: &dyn StateRead) -> Vec<WalletCoin> {
+    coins_unless(state, |_| false)
+}
+
+/// The coins that must not be spent, because no approved payout has them.
+#[must_use]
+pub fn resting_coins(state: &dyn StateRead) -> Vec<WalletCoin> {
+    coins_unless(state, |payout| payout.state() != PayoutState::Proposed)
+}
+
+/// The wallet's coins, except for those of the payouts that are `left_out`.
+fn coins_unless(state: &dyn StateRead, left_out: fn(&Payout) -> bool) -> Vec<WalletCoin> {
     let founded = Founded::of(state);
     let coin = |(outpoint, sats, chain, index): (Option<Outpoint>, _, _, _)| {
         let outpoint = outpoint.expect("a coin has its outpoint");
         let locked_by = state
             .get(&keys::coin_locked(&outpoint))
             .and_then(|id| payouts::find(state, &String::from_utf8_lossy(&id)).ok());
-        let is_signed = |payout: &Payout| {
-            payout
-                .versions
-                .iter()
-                .any(|version| !version.transaction.is_empty())
-        };
+        if locked_by.as_ref().is_some_and(left_out) {
+            return None;
+        }
         let wallet = founded
             .wallets()
             .of(chain, index)
             .expect("a coin belongs to a wallet");
-        WalletCoin {
-            leaves_by: locked_by.filter(is_signed).map(|payout| payout.id),
+        Some(WalletCoin {
+            leaves_by: locked_by.filter(payouts::is_signed).map(|it| it.id),
             script: wallet.script(chain, index).into_bytes(),
             outpoint,
             sats,
-        }
-    };
-    all_coins(state).map(coin).collect()
-}
-
-/// The coins that must not be spent: the largest that are deep enough and not reserved, and those of
-/// payouts that lack their approvals.
-#[must_use]
-pub fn resting_coins(state: &dyn StateRead) -> Vec<WalletCoin> {
-    let founded = Founded::of(state);
-    let mut resting = super::coins::largest(super::coins::free(state));
-    let locks = state.scan(keys::COINS_LOCKED, None, usize::MAX);
-    let ids = BTreeSet::from_iter(locks.iter().map(|(_, id)| String::from_utf8_lossy(id)));
-    for payout in ids.iter().filter_map(|id| payouts::find(state, id).ok()) {
-        if payout.state() == PayoutState::Proposed {
-            resting.extend(
-                super::coins::inputs(&payout)
-                    .values()
-                    .map(super::coins::coin),
-            );
-        }
-    }
-    let coins = resting.iter().filter_map(|coin| {
-        let wallet = founded
-            .wallets()
-            .of(coin.chain, coin.index)
-            .expect("a coin belongs to a wallet");
-        Some(WalletCoin {
-            outpoint: super::coins::input(coin).outpoint?,
-            sats: Sats(coin.sats),
-            script: wallet.script(coin.chain, coin.index).into_bytes(),
-            leaves_by: None,
         })
-    });
-    coins.collect()
+    };
+    all_coins(state).filter_map(coin).collect()
 }
 
 fn all_coins(state: &dyn StateRead) -> impl Iterator<Item = (Option<Outpoint>, Sats, Chain, u32)> {

@@ -47,6 +47,7 @@ fn settle_version(
     version: &PayoutVersion,
     seen: &PayoutSpend,
 ) {
+    super::stops::return_to(scope, &mut payout, version);
     let cancelled = version.kind() == PayoutKind::Cancel;
     let paid = if cancelled {
         Sats::ZERO

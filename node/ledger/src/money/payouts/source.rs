@@ -12,10 +12,10 @@ use super::{RECIPIENTS_MAX, fees, rules, version_of};
 use crate::core::refuse::{ensure, invalid, precond};
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
-use crate::money::books;
 use crate::money::debts::{self, unbacked};
 use crate::money::payouts::{cover, shares};
 use crate::money::tabs::{self, refunds, requests};
+use crate::money::{books, provisional};
 
 /// Less is dust for some kind of address, satoshi.
 const SHARE_SATS_MIN: Sats = Sats(546);
@@ -125,7 +125,9 @@ impl Spare {
         let Some(left) = self.left else {
             return sats;
         };
-        let wanted = sats.saturating_sub(unbacked::backed_sats(view.state, account));
+        let backed = unbacked::backed_sats(view.state, account)
+            .saturating_sub(provisional::left_behind(view, account));
+        let wanted = sats.saturating_sub(backed);
         let granted = wanted.min(left.saturating_sub(self.fee));
         self.held_back += wanted - granted;
         if whole && granted < wanted {
@@ -162,7 +164,8 @@ fn due_refunds(view: &View<'_>, most: Sats, spare: &mut Spare) -> Vec<Owed> {
     for one in refunds::open(view.state, REFUNDS_SCANNED_MAX) {
         let worth_it = fee * 10_000 <= u128::from(one.sats) * bps;
         let account = books::refund(&one.id);
-        if worth_it && one.sats <= left && spare.take(view, &account, one.sats, true) == one.sats {
+        let is_due = worth_it && !requests::is_stopped(view, &one);
+        if is_due && one.sats <= left && spare.take(view, &account, one.sats, true) == one.sats {
             left -= one.sats;
             due.push((account, one.address, one.sats));
         }
@@ -218,10 +221,10 @@ pub(super) fn follow(scope: &mut Scope<'_>, payout: &Payout) {
             ..refund.clone()
         };
         if own && now != refund {
-            if state == RefundState::RefundOpen {
-                requests::cancel_if_frozen(scope, &refund.member_id);
+            match state {
+                RefundState::RefundOpen => requests::let_go(scope, now),
+                _ => refunds::save(scope, now),
             }
-            refunds::save(scope, now);
         }
     }
 }

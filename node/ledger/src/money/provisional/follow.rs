@@ -7,7 +7,7 @@ use dctrl_proto::v1::{JournalEntry, Sats, SignedSats};
 use prost::Message;
 
 use super::marks::{self, Mark};
-use super::{overdrafts, payer, withheld};
+use super::{crowds, overdrafts, payer, withheld};
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::money::accounts::journal;
@@ -62,6 +62,7 @@ impl Flow {
             room -= moved.sats;
         }
         self.sats = self.sats.saturating_sub(sats.0);
+        crowds::review(scope, account);
     }
 }
 

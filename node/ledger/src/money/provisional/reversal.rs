@@ -3,6 +3,7 @@
 //! The payer is always charged the whole payment. What they had only passed on returns to them
 //! first, so that they end up owing what was consumed.
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{MemberId, Payment, Refund, RefundState, Sats, SiteEntry};
 
 use super::marks::{self, Mark};
@@ -26,6 +27,9 @@ pub(crate) fn reverse(
 ) {
     if !super::is_traced(&scope.view(), payment) {
         scope.delete_if_present(SURE_SINCE.to_vec());
+    }
+    if let Some(payer) = payer::owner(&charged) {
+        withheld::forget_settled(scope, &payer);
     }
     let reference = booking::reference(payment);
     let trace = Trace {
@@ -54,17 +58,28 @@ pub(super) fn resume(
     charge(scope);
     if let Some(payer) = payer::owner(&trace.charged) {
         payer::square(scope, &payer);
+        withheld::link(scope, &payer, reference);
     }
     match marks::first_of(scope, reference) {
-        None => {
-            // Taking sats back may have repaid an overdraft too, so the trace is read again.
-            let trace = super::trace(scope, reference).unwrap_or_default();
-            scope.delete(text(TRACES, reference));
-            overdrafts::reopen(scope, reference, &trace);
+        None => drop(reopen_overdrafts(scope, reference)),
+        // A sale can stay unfinished for days, and a tab must not be blocked for so long.
+        Some(mark) if mark.is_in_sale() && scope.has(Change::ReversalsKeepApart) => {
+            let rest = reopen_overdrafts(scope, reference);
+            scope.put(text(TRACES, reference), &rest);
         }
         Some(mark) if mark.is_in_sale() => {}
         Some(_) => super::continue_later(scope, &QUEUE, reference),
     }
+}
+
+/// Removes a payment's trace, reopens the overdrafts in it, and returns the trace without them.
+fn reopen_overdrafts(scope: &mut Scope<'_>, reference: &str) -> Trace {
+    // Taking sats back may have repaid an overdraft too, so the trace is read again.
+    let mut trace = super::trace(scope, reference).unwrap_or_default();
+    scope.delete(text(TRACES, reference));
+    overdrafts::reopen(scope, reference, &trace);
+    trace.repaid.clear();
+    trace
 }
 
 fn take_back(scope: &mut Scope<'_>, trace: &Trace, mark: &Mark) {

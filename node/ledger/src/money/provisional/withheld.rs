@@ -1,12 +1,15 @@
 //! Earnings from vanished payments. They are given back once the payer has paid with final money.
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::Sats;
 
 use super::marks::{self, Mark};
-use super::{STEP_MARKS_MAX, continue_later, payer};
+use super::{STEP_MARKS_MAX, TRACES, Trace, continue_later, crowds, payer, trace};
 use crate::StateRead;
 use crate::core::deadlines::Queue;
+use crate::core::feature::Feature;
 use crate::core::keys::text;
+use crate::core::migration::Migration;
 use crate::core::money::DAY_MS;
 use crate::core::scope::Scope;
 use crate::core::tables;
@@ -24,6 +27,42 @@ const UNBACKED: &[u8] = b"withheld-unbacked/";
 const DEADLINES: &[u8] = b"withheld-deadline/";
 const DUE: &[u8] = b"withheld-due/";
 pub(super) const TABLES: &[&[u8]] = &[EARNINGS, UNBACKED, DEADLINES, DUE];
+
+/// By the account of a debt, the payer's own such account, and a vanished payment: nothing. The
+/// earnings from that payment may need the [`UNBACKED`] parts of the first account.
+const LINKS: &[u8] = b"withheld-link/";
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "withheld-links",
+    tables: &[&[LINKS]],
+    migrations: &[&EXISTING_TRACES, &EXISTING_EARNINGS],
+    ..Feature::NONE
+};
+
+static EXISTING_TRACES: Migration = Migration {
+    name: "link-vanished-payments",
+    table: TRACES,
+    visit: |scope, key, value| {
+        if let Some(payer) = payer::owner(&tables::decode::<Trace>(key, value).charged) {
+            link(
+                scope,
+                &payer,
+                &String::from_utf8_lossy(&key[TRACES.len()..]),
+            );
+        }
+    },
+};
+
+static EXISTING_EARNINGS: Migration = Migration {
+    name: "link-withheld-earnings",
+    table: EARNINGS,
+    visit: |scope, key, _| {
+        let name = String::from_utf8_lossy(&key[EARNINGS.len()..]);
+        if let Some(payer) = name.split('/').next().and_then(payer::owner) {
+            link(scope, &payer, "");
+        }
+    },
+};
 
 const TEXT: &str = "a vanished payment was made good";
 
@@ -68,6 +107,48 @@ pub(super) fn change_unbacked(
     }
 }
 
+/// A payer, and the tab to which their debt moves if they are a claim that was passed on.
+fn debtors(scope: &Scope<'_>, payer: &PrepaidBalance) -> Vec<PrepaidBalance> {
+    let tab = payer::passed_on(scope, payer).map(|vend| PrepaidBalance::of(&vend));
+    std::iter::once(payer.clone()).chain(tab).collect()
+}
+
+/// Records who may have to make good a vanished payment.
+pub(super) fn link(scope: &mut Scope<'_>, payer: &PrepaidBalance, reference: &str) {
+    if scope.has(Change::ReversalsKeepApart) {
+        for debtor in debtors(scope, payer) {
+            let name = format!("{}/{}/{reference}", debtor.debt(), payer.debt());
+            scope.put_bytes(text(LINKS, &name), &[]);
+        }
+    }
+}
+
+/// Another payment has vanished. If all earlier ones are made good and their earnings are back, the
+/// unbacked parts that are left over have nothing to do with this one.
+pub(super) fn forget_settled(scope: &mut Scope<'_>, payer: &PrepaidBalance) {
+    if !scope.has(Change::ReversalsKeepApart) || !EXISTING_EARNINGS.is_done(scope) {
+        return;
+    }
+    for debtor in debtors(scope, payer) {
+        if !has_paid(scope, &debtor) {
+            continue;
+        }
+        let links = text(LINKS, &format!("{}/", debtor.debt()));
+        for (key, _) in scope.scan(&links, None, STEP_MARKS_MAX) {
+            let name = String::from_utf8_lossy(&key[links.len()..]).into_owned();
+            let (debt, reference) = name.split_once('/').unwrap_or_default();
+            let is_open = trace(scope, reference).is_some_and(|it| it.is_gone)
+                || !scope.scan(&prefix(debt), None, 1).is_empty();
+            if !is_open {
+                scope.delete(key);
+            }
+        }
+        if scope.scan(&links, None, 1).is_empty() {
+            scope.delete_if_present(text(UNBACKED, &debtor.debt()));
+        }
+    }
+}
+
 fn has_paid(state: &dyn StateRead, payer: &PrepaidBalance) -> bool {
     prepaid_balance::debt_sats(state, payer) + marks::total(state, &payer.debt()) == Sats::ZERO
 }
@@ -108,7 +189,7 @@ fn give_back(
     account: &str,
     sats: Sats,
 ) {
-    match payer::owner(account) {
+    match payer::owner(account).or_else(|| crowds::tab_of(account)) {
         Some(owner) => prepaid_balance::give(scope, reference, text, from, &owner, sats),
         None => books::transfer(scope, reference, text, from, account, sats),
     }

@@ -61,6 +61,7 @@ pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
             RefundState::RefundOpen => true,
             RefundState::RefundInPayout => {
                 payouts::audit::reserves_nothing(state, &refund.payout_id)
+                    || payouts::stops::is_left_out(state, &refund)
             }
             _ => false,
         };

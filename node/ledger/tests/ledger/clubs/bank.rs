@@ -292,8 +292,12 @@ fn a_former_club_cannot_reach_a_member_who_has_moved() {
     club.does(OTTO, "membership.set", taken);
     let back = booking("t2", "2027-02-01", json!({"returned": true}));
     for (name, json, rule) in [
-        ("bank.undo", undoing("t1", "2027-01-14"), "bank.member"),
-        ("bank.book", back, "bank.member"),
+        (
+            "bank.book",
+            booking("t3", "2027-02-01", json!({})),
+            "bank.member",
+        ),
+        ("bank.book", back, ""),
         (
             "debit.start",
             debit("2027-02-10", &["bob.0002"]),

@@ -103,36 +103,44 @@ fn a_balance_that_was_spent_and_withdrawn_is_owed_and_the_wallet_owes_no_share()
     }
 }
 
+/// What Bob owes the hall for dues that were taken back after he had gone.
+fn owed(club: &Federation) -> i64 {
+    let books = club.site_books();
+    books.get("liability:dues:bob").copied().unwrap_or(0)
+}
+
 #[test]
-fn a_former_member_owes_the_dues_again_or_else_owes_them_on_their_balance() {
+fn a_former_member_owes_the_dues_again() {
     let ways = [
-        (leave as fn(&mut Federation), ""),
-        (release, "membership.released"),
-        (move_away, "bank.member"),
+        (leave as fn(&mut Federation), 0),
+        (release, 3_100),
+        (move_away, 3_100),
     ];
-    for (go, rule) in ways {
+    for (go, without_invoice) in ways {
         for is_undone in [false, true] {
             let (mut club, dues) = (treasury(), part("bob", 3_100));
-            club.set_terms(json!({}));
             club.does(OPERATOR, "debit.start", debit("2027-01-17", &["bob.0001"]));
             club.book("dues", DAY, json!({}));
-            club.book("in", DAY, json!({"parts": [to_balance(500)]}));
-            club.does(
-                OPERATOR,
-                "account.deposit",
-                of_bob(json!({"amount": 500, "paid_out": true})),
-            );
             go(&mut club);
-            assert_eq!(reverse(&mut club, is_undone, "in", &to_balance(500)), "");
-            assert_eq!(reverse(&mut club, is_undone, "dues", &dues), rule);
-            if !rule.is_empty() {
-                assert_eq!(reverse(&mut club, false, "dues", &to_balance(3_100)), "");
-            }
-            assert_eq!(
-                club.unpaid("bob")[0].cast_signed() - club.bobs().balance,
-                3_600
-            );
+            assert_eq!(reverse(&mut club, is_undone, "dues", &dues), "");
+            assert_eq!(reverse(&mut club, false, "more", &dues), "dues.returned");
+            assert_eq!(owed(&club), without_invoice);
+            assert_eq!(club.unpaid("bob")[0].cast_signed(), 3_100 - without_invoice);
             assert!(!club.site_books().contains_key("asset:bank"));
+            club.book("again", DAY, json!({}));
+            assert_eq!((owed(&club), club.unpaid("bob")[0]), (0, 0));
         }
     }
+}
+
+#[test]
+fn a_released_member_who_joins_again_gets_an_invoice_for_what_was_returned() {
+    let mut club = treasury();
+    club.book("dues", DAY, json!({}));
+    release(&mut club);
+    assert_eq!(reverse(&mut club, false, "dues", &part("bob", 3_100)), "");
+    let application = json!({"site_id": "hall", "plan_id": "month"});
+    club.does(BOB, "membership.apply", application);
+    club.enrol("bob", json!({"terms": {"plan_id": "month"}}));
+    assert_eq!((owed(&club), club.unpaid("bob")), (0, vec![0, 3_100]));
 }

@@ -4,6 +4,8 @@
 
 mod any_order;
 mod balances;
+mod crowding;
+mod freezes;
 mod overdrafts;
 mod payouts;
 mod sales;
@@ -106,6 +108,14 @@ fn quote(all: &mut Federation, seed: u8, buyer: &str, from_tab: bool) -> Vend {
         json!({"machine_id": "m1", "slot": "A1", "member_id": buyer, "from_tab": from_tab}),
     );
     all.vend(&id)
+}
+
+/// A guest buys at m1, with a payment that has one confirmation.
+fn sell_to_a_guest(all: &mut Federation) -> PaymentObserve {
+    let vend = all.guest_quote();
+    let paid = pay(all, vend.address_index, crate::common::PRICE);
+    all.finish(&vend, Outcome::Dispensed);
+    paid
 }
 
 /// The error code for a proposal to pay `refunds` or the `split`.

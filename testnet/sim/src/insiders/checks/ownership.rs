@@ -20,6 +20,7 @@ const BOOKKEEPING: &str = "meta receipt request forgotten cursor index index-tot
     report-last report-day membership-number fob-count message-count club-count payout-meta \
     mail-number mail-lane mail-waiting mail-end door-pass allowance-changed text-custody-changed text-key-count \
     erasure-round dispatch provisional provisional-by-payment provisional-sum provisional-carried \
+    provisional-counted withheld-link \
     payout-consolidation partner-visitors mail-news-end fob-site api-keys-changed last-revocation \
     tool-pass tool-review-member tool-review-pass tool-review-site";
 

@@ -36,6 +36,12 @@ const EXCUSED: &[(&str, &str)] = &[
         "payout.",
         "payout.nothing payout.cover payout.funds payout.coins payout.consolidations",
     ),
+    // A freeze takes the member's own refund out of a payout, which gets another transaction.
+    ("member.freeze", "payout.stopped payout.txid payout.state"),
+    (
+        "recovery.request",
+        "payout.stopped payout.txid payout.state",
+    ),
     ("partner.pay", "payout.cover payout.funds payout.coins"),
     // The surplus stands for the credit that the operators have granted the partner.
     ("partner.deliver", "payout.cover"),

@@ -1,6 +1,7 @@
-//! `member.leave`: a member leaves the federation once everything is settled.
+//! `member.leave`: a member leaves the federation once they owe nothing.
 
 use dctrl_proto::action::Role;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     MemberLeave, MemberStatus, Membership, Refusal, Sats, SignedSats, SiteMember,
 };
@@ -41,10 +42,15 @@ impl Action for MemberLeave {
         view.features()
             .try_for_each(|it| (it.blocks_member_leaving)(view.state, id))?;
         let tab = members::tab(view.state, id);
-        ensure(
-            tab.balance_sats == SignedSats::ZERO && tab.debt_sats == Sats::ZERO,
-            || precond(reason!("member.tab/not_zero")),
-        )?;
+        let is_square = tab.balance_sats >= SignedSats::ZERO && tab.debt_sats == Sats::ZERO;
+        if view.has(Change::GiftsDelayNothing) {
+            // Anybody can pay into a tab, and a former member can still take their money out.
+            ensure(is_square, || precond(reason!("member.tab/owed")))?;
+        } else {
+            ensure(is_square && tab.balance_sats == SignedSats::ZERO, || {
+                precond(reason!("member.tab/not_zero"))
+            })?;
+        }
         let mut rows = people::of(view.state, id);
         for row in &mut rows {
             row.roles.clear();

@@ -13,8 +13,8 @@ use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::members::suspension;
 use crate::identity::{foreign_members, members};
-use crate::money::tabs;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
+use crate::money::{provisional, tabs};
 
 impl Action for TabTransfer {
     /// The sender.
@@ -59,6 +59,7 @@ impl Action for TabTransfer {
         );
         let between = from.credit();
         prepaid_balance::give(scope, &self.to_member_id, &text, &between, &to, self.sats);
+        provisional::crowds::thin_out(scope, &self.to_member_id);
         tabs::emit_record(scope, &from);
         self.to_member_id.into()
     }

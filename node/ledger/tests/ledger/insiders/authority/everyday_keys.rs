@@ -1,7 +1,6 @@
 //! Keys that staff or a custodian have issued, and what those keys have made.
 
 use super::*;
-use crate::common::payouts::CAROL;
 
 #[test]
 fn a_key_ends_with_its_issuers_say_over_the_member() {
@@ -264,20 +263,6 @@ fn the_address_in_an_application_counts_only_at_that_club() {
         sign_in(&mut all, DELTA, "nora", PHONE),
         "sign_in.unconfirmed"
     );
-}
-
-#[test]
-fn a_thiefs_refund_does_not_come_back_when_its_payout_is_cancelled() {
-    let mut all = clubs();
-    all.deposit(PUPA, 50_000);
-    let before = all.balance("liability:tab:pupa");
-    all.does(PUPA, "refund.request", refund(40_000));
-    let id = all.makes(CAROL, "payout.propose", json!({"refunds": true}));
-    sign_in(&mut all, DELTA, "pupa", PHONE);
-    all.does(PHONE, "member.freeze", json!({}));
-    all.does(CAROL, "payout.cancel", json!({"payout_id": id}));
-    all.wait(1);
-    assert_eq!(all.balance("liability:tab:pupa"), before);
 }
 
 #[test]

@@ -178,3 +178,37 @@ fn false_cash_that_makes_good_a_vanished_payment_does_not_become_backed() {
         assert_eq!(all.unbacked("mallory"), 20_000);
     }
 }
+
+#[test]
+fn cash_for_one_vanished_payment_does_not_make_the_earnings_from_the_next_unbacked() {
+    let mut all = shop();
+    let spend_and_vanish = |all: &mut Federation| {
+        let paid = top_up(all, PUPA, 1_500);
+        let vend = quote(all, PUPA, "pupa", true);
+        all.finish(&vend, Outcome::Dispensed);
+        vanish(all, &paid);
+    };
+    spend_and_vanish(&mut all);
+    all.does(OPERATOR, "tab.cash", cash("pupa", 1_500));
+    all.wait(1);
+    assert_eq!(all.debt_of("olga").unbacked_sats, Sats(750));
+    spend_and_vanish(&mut all);
+    all.deposit(PUPA, 1_500);
+    assert_eq!(all.balance(SHARE), -1_500);
+    assert_eq!(all.debt_of("olga").unbacked_sats, Sats(750));
+}
+
+#[test]
+fn a_later_vanished_payment_does_not_make_cash_backed_while_earnings_still_wait_for_it() {
+    let mut all = shop();
+    let paid = top_up(&mut all, PUPA, 1_500);
+    let vend = quote(&mut all, PUPA, "pupa", true);
+    vanish(&mut all, &paid);
+    all.does(OPERATOR, "tab.cash", cash("pupa", 1_500));
+    let next = top_up(&mut all, PUPA, 600);
+    vanish(&mut all, &next);
+    all.finish(&vend, Outcome::Dispensed);
+    (0..2).for_each(|_| all.wait(1));
+    assert_eq!(all.balance(SHARE), -750);
+    assert_eq!(all.debt_of("olga").unbacked_sats, Sats(750));
+}

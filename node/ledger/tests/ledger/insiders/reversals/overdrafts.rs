@@ -31,7 +31,11 @@ fn the_tab_and_the_shares_rest_on_credit_again() {
     for amounts in [&[PRICE][..], &[600], &[5_000], &[PRICE, PRICE]] {
         let mut all = overdrawn();
         let payments = Vec::from_iter(amounts.iter().map(|sats| top_up(&mut all, PUPA, *sats)));
-        assert_eq!(pay_out(&mut all, "split"), "payout.not_final");
+        let waits_for = match amounts {
+            [600] => "payout.cover",
+            _ => "payout.not_final",
+        };
+        assert_eq!(pay_out(&mut all, "split"), waits_for);
         for paid in &payments {
             vanish(&mut all, paid);
         }
@@ -66,4 +70,26 @@ fn an_operator_who_ends_the_credit_meanwhile_does_not_keep_the_shares() {
     set_limit(&mut all, "pupa", 0);
     vanish(&mut all, &paid);
     assert_eq!((tab(&all, "pupa"), all.balance(SHARE)), ((0, PRICE), 0));
+}
+
+#[test]
+fn a_sale_that_is_left_unfinished_does_not_freeze_the_tab() {
+    for outcome in [Outcome::Dispensed, Outcome::Failed] {
+        let mut all = overdrawn();
+        let vend = quote(&mut all, MALLORY, "pupa", false);
+        let paid = pay(&mut all, vend.address_index, 2 * PRICE);
+        vanish(&mut all, &paid);
+        expect_as_before(&mut all);
+        all.finish(&vend, outcome);
+        all.wait(1);
+        assert_eq!((tab(&all, "pupa"), all.balance(SHARE)), ((-1_500, 0), -750));
+    }
+}
+
+#[test]
+fn a_member_who_owes_money_cannot_leave() {
+    assert_eq!(
+        overdrawn().says(PUPA, "member.leave", &json!({})),
+        "member.tab"
+    );
 }

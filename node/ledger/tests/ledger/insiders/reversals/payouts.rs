@@ -1,7 +1,6 @@
 //! What may leave the wallet, and what the copayers are told.
 
 use super::*;
-use crate::common::PRICE;
 use crate::common::payouts::{DAVE, mined_at, newest, signed, waiting};
 
 #[test]
@@ -34,9 +33,7 @@ fn payouts_wait_for_the_payments_that_were_counted_before_the_upgrade() {
 fn an_expense_and_a_higher_fee_for_it_are_paid_from_final_income_only() {
     let mut all = shop();
     for _ in 0..2 {
-        let vend = all.guest_quote();
-        pay(&mut all, vend.address_index, PRICE);
-        all.finish(&vend, Outcome::Dispensed);
+        sell_to_a_guest(&mut all);
     }
     assert_eq!(
         all.propose_payout(CAROL, &[900]).unwrap_err().rule,
@@ -51,20 +48,53 @@ fn an_expense_and_a_higher_fee_for_it_are_paid_from_final_income_only() {
 }
 
 #[test]
-fn the_review_of_an_expense_warns_if_its_income_has_vanished() {
+fn ten_thousand_other_payments_do_not_hide_income_that_is_not_final() {
     let mut all = shop();
-    let paid = [(); 2].map(|()| {
-        let vend = all.guest_quote();
-        let paid = pay(&mut all, vend.address_index, PRICE);
-        all.finish(&vend, Outcome::Dispensed);
-        paid
-    });
-    bury(&mut all);
-    let payout = all.propose_payout(CAROL, &[1_000]).unwrap();
-    let warns = |all: &Federation| query::payout_doubts(&all.state, &payout).doubtful_sats.0 > 0;
-    assert!(!warns(&all));
-    vanish(&mut all, &paid[1]);
-    assert!(warns(&all));
+    for _ in 0..2 {
+        sell_to_a_guest(&mut all);
+    }
+    let row = |number: u16| {
+        let key = [&b"confirming/"[..], &[0; 36], &number.to_be_bytes()].concat();
+        (key, Some(Vec::new()))
+    };
+    all.state.apply(&(0..10_000).map(row).collect());
+    let action = all.action(CAROL, &crate::common::payouts::propose(&[900]));
+    assert_eq!(all.admit(&action).err().unwrap().rule, "payout.cover");
+}
+
+fn collect_dues(all: &mut Federation) -> PaymentObserve {
+    all.does(OPERATOR, "club.set", club("hall", 3_000));
+    let address_index = query::meta(&all.state).next_address_index;
+    all.does(OPERATOR, "membership.set", enrol("hall", "bob"));
+    let owed = all.balance("asset:dues:bob");
+    pay(all, address_index, owed.unsigned_abs())
+}
+
+#[test]
+fn an_expense_whose_final_income_has_left_the_chain_gets_a_warning_and_no_signature() {
+    for earn in [collect_dues, sell_to_a_guest] {
+        for is_gone in [true, false] {
+            let mut all = shop();
+            sell_to_a_guest(&mut all);
+            let paid = earn(&mut all);
+            bury(&mut all);
+            let payout = all.approved(&[1_000]);
+            let warns =
+                |all: &Federation| query::payout_doubts(&all.state, &payout).doubtful_sats.0 > 0;
+            assert!(!warns(&all));
+            see(
+                &mut all,
+                &if is_gone { absent(&paid) } else { paid.clone() },
+            );
+            assert!(warns(&all));
+            let refusal = all.hand_in(&payout, signed(newest(&payout), 0));
+            assert_eq!(refusal.unwrap_err().rule, "payout.cover");
+            mine(&mut all, &paid);
+            bury(&mut all);
+            all.wait(1);
+            all.signed_by(&payout, &[0, 1]);
+        }
+    }
 }
 
 #[test]
@@ -148,4 +178,11 @@ fn a_coin_is_watched_for_spending_outside_until_its_payout_is_approved() {
     assert_eq!(query::resting_coins(&all.state).len(), 1);
     all.approve_payout(DAVE, &payout).unwrap();
     assert!(query::resting_coins(&all.state).is_empty());
+}
+
+#[test]
+fn a_coin_is_watched_as_soon_as_it_counts() {
+    let mut all = shop();
+    top_up(&mut all, PUPA, 600);
+    assert_eq!(query::resting_coins(&all.state).len(), 2);
 }

@@ -109,7 +109,7 @@ fn a_sale_rests_on_a_limited_number_of_provisional_payments() {
             pay(&mut all, index, 46);
         }
     }
-    assert_eq!(all.buys(PUPA, "pupa"), Err("payment.not_final".into()));
+    assert_eq!(all.buys(PUPA, "pupa"), Err("tab.balance".into()));
     assert_eq!(all.vend(&vend.id).received_sats, Sats(32 * 46));
     bury(&mut all);
     assert_eq!(all.buys(PUPA, "pupa"), Ok(()));
