@@ -85,6 +85,11 @@ static SINCE_VERSION_4: &[&Feature] = &[
     &jobs::email::security::FEATURE,
     &club::custody::FEATURE,
     &club::payment_accounts::FEATURE,
+    &money::payouts::stops::FEATURE,
+    &money::provisional::counted::FEATURE,
+    &money::provisional::crowds::FEATURE,
+    &money::provisional::withheld::FEATURE,
+    &club::dues::former::FEATURE,
 ];
 
 static IN_EVERY_VERSION: &[&Feature] = &[

@@ -81,7 +81,7 @@ pub(crate) fn begin(scope: &mut Scope<'_>, caller: &Caller) {
     freeze.keys.dedup();
     freeze.ends_ms = 0;
     save(scope, &member.id, Some(freeze));
-    requests::cancel(scope, &member.id);
+    requests::cancel_all(scope, &member.id);
     if may_revoke {
         devices::suspect_former_keys(scope, member, &caller.key);
     }

@@ -199,7 +199,7 @@ impl Booker<'_> {
             sender: recorded::sender(it),
             ..BankBooking::default()
         };
-        self.require_accepted(&booking)
+        self.require_accepted(&booking, is_decided)
             .map_err(|why| Skipped::Why(unfit, why))?;
         Ok(booking)
     }
@@ -328,13 +328,8 @@ impl Booker<'_> {
     }
 
     /// Says what the ledger would refuse.
-    fn require_accepted(&self, it: &BankBooking) -> Result<(), String> {
-        let Matcher {
-            club,
-            names,
-            now_ms,
-            ..
-        } = self.matcher;
+    fn require_accepted(&self, it: &BankBooking, is_decided: bool) -> Result<(), String> {
+        let Matcher { club, names, now_ms, .. } = self.matcher;
         if it.booked_on > club.latest_booking_day(*now_ms).to_string() {
             return Err(t!("transfers-its-day-has-not"));
         }
@@ -348,6 +343,10 @@ impl Booker<'_> {
         {
             let name = names.of(member_id);
             let Some(dues) = self.dues.get(member_id).filter(|dues| !dues.is_released()) else {
+                // Only the ledger knows what a former member has paid, and what they owe.
+                if is_decided {
+                    continue;
+                }
                 return Err(t!("transfers-membership-of-is-not", name = name));
             };
             if it.returned && *amount > dues.returnable() {
@@ -381,10 +380,8 @@ impl Booker<'_> {
     fn apply(&mut self, it: &BankBooking) -> String {
         let (club, mut said) = (self.matcher.club, Vec::new());
         for part in &it.parts {
-            let (amount, dues) = (
-                self.money(part.amount),
-                self.dues.entry(part.member_id.clone()).or_default(),
-            );
+            let (amount, mut unknown) = (self.money(part.amount), Dues::default());
+            let dues = self.dues.get_mut(&part.member_id).unwrap_or(&mut unknown);
             let what = match (it.returned, part.to_balance) {
                 (true, true) => t!("transfers-takes-off-balance", amount = amount),
                 (false, true) => t!("transfers-tops-up-balance"),
