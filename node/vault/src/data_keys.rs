@@ -337,11 +337,15 @@ impl Unsealed {
             {
                 next.keep_older_keys(before, person, &details);
                 contacts.push((id, details));
-                let versions = before.earlier(person).map(|(key, it)| (it.version, key));
-                for (version, key) in versions.chain([(version, key)]).filter(|_| is_given) {
-                    let wraps = lacking.iter().filter_map(|to| sealed::wrap(&key, to));
+                let mut share_key = |version, key: &Key| {
+                    let wraps = lacking.iter().filter(|_| is_given);
+                    let wraps = wraps.filter_map(|custodian| sealed::wrap(key, custodian));
                     shares.extend(wraps.map(|wrap| share(version, Some(wrap))));
+                };
+                for (key, it) in before.earlier(person) {
+                    share_key(it.version, &key);
                 }
+                share_key(version, &key);
                 shares.extend(person.handover.then(|| share(version, None)));
                 next.members
                     .insert(id.clone(), (node, hex::encode(key).into()));

@@ -342,7 +342,7 @@ impl Booker<'_> {
         } in it.parts.iter().filter(|part| !part.to_balance)
         {
             let name = names.of(member_id);
-            let Some(dues) = self.dues.get(member_id).filter(|dues| !dues.is_released()) else {
+            let Some(dues) = self.dues.get(member_id) else {
                 // Only the ledger knows what a former member has paid, and what they owe.
                 if is_decided {
                     continue;

@@ -254,7 +254,9 @@ impl Action for PasskeySignIn {
     }
 
     fn execute(self, member: Member, scope: &mut Scope<'_>, _: &Caller) -> String {
-        record_device(scope, &member, &self);
+        if present_owner(&scope.view(), &self).is_none() {
+            record_device(scope, &member, &self);
+        }
         save(scope, member, |state| {
             state.passkey_ms = self.requested_ms;
             if let Some(freeze) = &mut state.freeze {
