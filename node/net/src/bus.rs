@@ -20,6 +20,7 @@ mod cache;
 mod publisher;
 mod rpc;
 mod stats;
+mod subscribers;
 mod subscriptions;
 
 use bytes::Bytes;

@@ -2,7 +2,7 @@
 //! process cannot open the files of its store.
 
 use std::collections::BTreeMap;
-use std::net::IpAddr;
+use std::net::{IpAddr, SocketAddr};
 use std::os::fd::RawFd;
 
 use nix::sys::resource::{Resource, getrlimit};
@@ -29,6 +29,18 @@ fn parts(address: &SockaddrStorage) -> Option<(IpAddr, u16)> {
     })
 }
 
+/// Where a connection at this port comes from. It may have ended since libzmq named its file, whose
+/// number may then be that of something else.
+pub(crate) fn peer_at(file: RawFd, port: u16) -> Option<SocketAddr> {
+    parts(&getsockname(file).ok()?).filter(|own| own.1 == port)?;
+    parts(&getpeername(file).ok()?).map(SocketAddr::from)
+}
+
+/// Ends a connection. Its owner sees the end, and closes it.
+pub(crate) fn hang_up(file: RawFd) {
+    let _ = shutdown(file, Shutdown::Both);
+}
+
 /// Whoever has one address of IPv6 has all of its /64.
 fn household(address: IpAddr) -> IpAddr {
     match address {
@@ -49,21 +61,13 @@ pub(crate) fn leaves_enough(file: RawFd, files: u64) -> bool {
 impl Crowd {
     /// A connection was accepted at this port; whether it stays.
     pub(crate) fn came(&mut self, file: RawFd, port: u16) -> bool {
-        // It may have ended since, and its number be that of something else.
-        if getsockname(file)
-            .ok()
-            .and_then(|own| parts(&own))
-            .map(|own| own.1)
-            != Some(port)
-        {
+        let Some(peer) = peer_at(file, port) else {
             return false;
-        }
-        let peer = getpeername(file).ok().and_then(|peer| parts(&peer));
-        let from = peer.map(|peer| peer.0).filter(|ip| !ip.is_loopback());
+        };
+        let from = Some(peer.ip()).filter(|ip| !ip.is_loopback());
         let stays = self.enter(file, from.map(household), files_max());
         if !stays {
-            // Its owner sees the end, and closes it.
-            let _ = shutdown(file, Shutdown::Both);
+            hang_up(file);
         }
         stays
     }

@@ -1,5 +1,7 @@
 //! Take one whole message from a socket.
 
+use std::os::fd::RawFd;
+
 use zmq::{Message, Socket};
 
 /// A message as it arrived at a ROUTER: routing id, then payload parts.
@@ -18,6 +20,11 @@ impl Received {
         let mut key = [0; 32];
         hex::decode_to_slice(user, &mut key).ok()?;
         Some(key)
+    }
+
+    /// The file of the connection that it came by.
+    pub(crate) fn file(&mut self) -> Option<RawFd> {
+        self.parts.last_mut()?.gets("__fd")?.parse().ok()
     }
 
     /// The key that the sender claims, if connections are not encrypted.

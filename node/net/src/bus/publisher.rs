@@ -11,13 +11,14 @@ use dctrl_proto::topic;
 
 use super::cache::{LastValues, is_state};
 use super::stats::{PublishCounters, PublishStats, count};
+use super::subscribers::Subscribers;
 use super::subscriptions::{Outcome, Subscriptions};
 use crate::error::NetError;
 use crate::limits;
-use crate::received::receive;
+use crate::received::{Received, receive};
 use crate::socket::{self, Bounds, Listener};
 use crate::wake::{self, WakeEnd, Waker};
-use crate::zap::{AllowList, Domain, Zap};
+use crate::zap::{Domain, Zap};
 
 /// First byte of a subscription message.
 const SUBSCRIBE: u8 = 1;
@@ -49,6 +50,7 @@ impl Publisher {
         let revocations = zap.allowed().revocations(Domain::Bus);
         let listener = open(&zap, &listen, &secret)?;
         let endpoint = listener.endpoint.clone();
+        let port = endpoint.rsplit(':').next().and_then(|it| it.parse().ok());
         let (waker, wake_end) = wake::pair()?;
         let shared = Arc::new(Shared {
             queue: Mutex::default(),
@@ -58,10 +60,10 @@ impl Publisher {
         });
         let fan = Fan {
             zap,
-            endpoint: endpoint.clone(),
-            secret,
-            listener: Some(listener),
+            listener,
             revocations,
+            subscribers: Subscribers::new(port.expect("a bound endpoint has a port")),
+            is_out_of_step: false,
             cache: LastValues::default(),
             subscriptions: Subscriptions::default(),
             wake_end,
@@ -152,11 +154,11 @@ fn open(zap: &Zap, listen: &str, secret: &[u8; 32]) -> Result<Listener, NetError
 /// What the thread owns.
 struct Fan {
     zap: Zap,
-    endpoint: String,
-    secret: [u8; 32],
-    /// Absent only while the port could not be bound again.
-    listener: Option<Listener>,
+    listener: Listener,
     revocations: u64,
+    subscribers: Subscribers,
+    /// After a message that is no subscription, libzmq takes those that wait for other subscribers'.
+    is_out_of_step: bool,
     cache: LastValues,
     subscriptions: Subscriptions,
     wake_end: WakeEnd,
@@ -171,62 +173,34 @@ impl Fan {
                 break;
             }
         }
-        if let Some(listener) = self.listener.take() {
-            listener.close();
-        }
+        self.listener.close();
     }
 
     /// Sleeps until there is work, and does a bounded amount of it.
     fn turn(&mut self) -> zmq::Result<()> {
-        self.disconnect_revoked();
-        let mut items = vec![self.wake_end.as_poll_item()];
-        if let Some(listener) = &self.listener {
-            items.push(listener.socket.as_poll_item(zmq::POLLIN));
-            items.push(listener.monitor.as_poll_item());
-        }
+        let mut items = [
+            self.wake_end.as_poll_item(),
+            self.listener.socket.as_poll_item(zmq::POLLIN),
+            self.listener.monitor.as_poll_item(),
+        ];
         match zmq::poll(&mut items, self.sleep_ms()) {
             Ok(_) | Err(zmq::Error::EINTR) => {}
             Err(error) => return Err(error),
         }
         self.wake_end.clear();
-        let Some(listener) = &self.listener else {
-            return Ok(());
-        };
-        listener.monitor.count(&self.shared.counters.connections);
+        (self.listener.monitor).count(&self.shared.counters.connections);
         for _ in 0..limits::RECEIVE_BATCH {
-            let Some(mut received) = receive(&listener.socket, 1)? else {
+            let Some(received) = receive(&self.listener.socket, 1)? else {
+                self.is_out_of_step = false;
                 break;
             };
-            let key = received.sender_key();
-            let bytes = received.parts.first().map_or(&[][..], |part| part);
-            let (socket, allowed) = (&listener.socket, self.zap.allowed());
-            match (bytes.split_first(), key) {
-                (Some((&SUBSCRIBE, prefix)), Some(key)) => {
-                    count(&self.shared.counters.subscriptions);
-                    match self.subscriptions.asked(socket, allowed, key, prefix)? {
-                        Outcome::Granted(prefixes) => {
-                            prefixes.iter().for_each(|one| self.cache.subscribed(one));
-                        }
-                        Outcome::Refused(notice) => {
-                            count(&self.shared.counters.refused);
-                            if let Some((own, refusal)) = notice {
-                                send(socket, &own, &refusal)?;
-                            }
-                        }
-                    }
-                }
-                (Some((&UNSUBSCRIBE, prefix)), Some(key)) => {
-                    Subscriptions::given_up(socket, allowed, key, prefix);
-                }
-                // A subscriber that has gone may leave one without its key.
-                (Some((&UNSUBSCRIBE, _)), None) => {}
-                (_, key) => {
-                    count(&self.shared.counters.malformed);
-                    shut_out(allowed, key);
-                    break;
-                }
-            }
+            self.take(received)?;
         }
+        let revocations = self.zap.allowed().revocations(Domain::Bus);
+        if std::mem::replace(&mut self.revocations, revocations) != revocations {
+            self.subscribers.cut_outdated(self.zap.allowed());
+        }
+        let listener = &self.listener;
         for _ in 0..limits::SEND_BATCH {
             let next = self.shared.lock().pop();
             let Some((name, frame)) = next else { break };
@@ -245,7 +219,7 @@ impl Fan {
     }
 
     fn sleep_ms(&self) -> i64 {
-        if self.listener.is_some() && !self.shared.lock().frames.is_empty() {
+        if !self.shared.lock().frames.is_empty() {
             return 0;
         }
         let due = self.cache.next_due(Instant::now());
@@ -255,36 +229,54 @@ impl Fan {
         })
     }
 
-    /// A ZeroMQ socket cannot cut one connection. When a key was revoked, all
-    /// subscribers are disconnected; those still allowed return at once, get
-    /// the last values and replay what they missed.
-    fn disconnect_revoked(&mut self) {
-        let revocations = self.zap.allowed().revocations(Domain::Bus);
-        if revocations != self.revocations {
-            self.revocations = revocations;
-            count(&self.shared.counters.reopened);
-            if let Some(listener) = self.listener.take() {
-                listener.close();
+    /// Handles a subscriber's message.
+    fn take(&mut self, mut received: Received) -> zmq::Result<()> {
+        let sender = received.sender_key().zip(received.file());
+        let bytes = received.parts.first().map_or(&[][..], |part| part);
+        let (socket, allowed) = (&self.listener.socket, self.zap.allowed());
+        let counters = &self.shared.counters;
+        match (bytes.split_first(), sender) {
+            // A subscriber that has gone may leave one without its key.
+            (Some((&(SUBSCRIBE | UNSUBSCRIBE), _)), None) => {}
+            // It subscribes again when it has reconnected.
+            (Some((&(SUBSCRIBE | UNSUBSCRIBE), _)), Some((_, file))) if self.is_out_of_step => {
+                self.subscribers.cut(file);
+            }
+            (Some((&SUBSCRIBE, prefix)), Some((key, file))) => {
+                let Some(grants) = self.subscribers.admit(allowed, key, file) else {
+                    return Ok(());
+                };
+                count(&counters.subscriptions);
+                match self.subscriptions.asked(socket, &grants, key, prefix)? {
+                    Outcome::Granted(prefixes) => {
+                        prefixes.iter().for_each(|one| self.cache.subscribed(one));
+                    }
+                    Outcome::Refused(notice) => {
+                        count(&counters.refused);
+                        if let Some((own, refusal)) = notice {
+                            send(socket, &own, &refusal)?;
+                        }
+                    }
+                }
+            }
+            (Some((&UNSUBSCRIBE, prefix)), Some((key, _))) => {
+                Subscriptions::given_up(socket, allowed, key, prefix);
+            }
+            (_, sender) => {
+                count(&counters.malformed);
+                self.is_out_of_step = true;
+                // The key comes back when the ledger names anew those that may connect.
+                if let Some((key, file)) = sender {
+                    tracing::error!(
+                        key = hex::encode(key),
+                        "shut out: it sent what is no subscription"
+                    );
+                    allowed.revoke(Domain::Bus, &key);
+                    self.subscribers.cut(file);
+                }
             }
         }
-        if self.listener.is_none() {
-            match open(&self.zap, &self.endpoint, &self.secret) {
-                Ok(listener) => self.listener = Some(listener),
-                Err(error) => tracing::error!(%error, "the bus cannot listen again yet"),
-            }
-        }
-    }
-}
-
-/// Who sends what is no subscription is cut off, and all who wait with it: libzmq would
-/// take the next subscriptions for those of others. The key comes back when the ledger
-/// names those that may connect anew.
-fn shut_out(allowed: &AllowList, key: Option<[u8; 32]>) {
-    let name = key.map(hex::encode).unwrap_or_default();
-    tracing::error!(key = name, "shut out: it sent what is no subscription");
-    match key {
-        Some(key) => allowed.revoke(Domain::Bus, &key),
-        None => allowed.reopen(Domain::Bus),
+        Ok(())
     }
 }
 

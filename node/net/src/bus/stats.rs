@@ -32,8 +32,6 @@ pub struct PublishStats {
     pub refused: u64,
     /// Messages from subscribers that were not subscriptions.
     pub malformed: u64,
-    /// Times all subscribers were disconnected because a key was revoked.
-    pub reopened: u64,
     /// Connections that libzmq closed.
     pub connections: ConnectionStats,
 }
@@ -69,7 +67,6 @@ pub(super) struct PublishCounters {
     pub(super) subscriptions: AtomicU64,
     pub(super) refused: AtomicU64,
     pub(super) malformed: AtomicU64,
-    pub(super) reopened: AtomicU64,
     pub(super) connections: ConnectionCounters,
 }
 
@@ -104,7 +101,6 @@ impl PublishCounters {
             subscriptions: of(&self.subscriptions),
             refused: of(&self.refused),
             malformed: of(&self.malformed),
-            reopened: of(&self.reopened),
             connections: self.connections.read(),
         }
     }

@@ -37,12 +37,11 @@ impl Subscriptions {
     pub(super) fn asked(
         &mut self,
         socket: &Socket,
-        allowed: &AllowList,
+        grants: &[String],
         key: [u8; 32],
         prefix: &[u8],
     ) -> zmq::Result<Outcome> {
-        let grants = allowed.grants(Domain::Bus, &key).unwrap_or_default();
-        let mut granted = topic::wire_within(prefix, &grants);
+        let mut granted = topic::wire_within(prefix, grants);
         let own = topic::wire(&topic::own(&key));
         if own.starts_with(prefix) {
             granted.push(own.clone());
@@ -65,7 +64,7 @@ impl Subscriptions {
                 topic = asked,
                 "a subscription is refused"
             );
-            (own, refusal(asked, &grants).encode_to_vec())
+            (own, refusal(asked, grants).encode_to_vec())
         });
         Ok(Outcome::Refused(refusal))
     }

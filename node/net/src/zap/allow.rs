@@ -68,12 +68,11 @@ impl AllowList {
     pub fn revoke(&self, domain: Domain, key: &[u8; 32]) {
         let removed = self.write().entry(domain).or_default().remove(key);
         if removed.is_some() {
-            self.reopen(domain);
+            self.note_revocation(domain);
         }
     }
 
-    /// All connections of `domain` are cut, and those that are allowed come back.
-    pub(crate) fn reopen(&self, domain: Domain) {
+    fn note_revocation(&self, domain: Domain) {
         self.0.revocations[domain as usize].fetch_add(1, Ordering::SeqCst);
     }
 
@@ -92,7 +91,7 @@ impl AllowList {
         let old = self.write().insert(domain, keys.clone());
         let stays = |(key, grants): (&[u8; 32], &Grants)| keys.get(key) == Some(grants);
         if old.is_some_and(|old| !old.iter().all(stays)) {
-            self.reopen(domain);
+            self.note_revocation(domain);
         }
         Ok(())
     }

@@ -155,18 +155,37 @@ fn a_key_that_is_refused_and_then_allowed_comes_in_by_itself() {
 }
 
 #[test]
-fn a_revoked_subscriber_is_cut_and_the_others_return() {
+fn a_revoked_subscriber_is_cut_and_the_others_stay() {
     let zap = zap(&[ALICE, BOB]);
     let bus = start(&zap);
-    let alice = subscribe(&bus, ALICE, &["price."]);
-    let bob = subscribe(&bus, BOB, &["price."]);
+    let alice = subscribe(&bus, ALICE, &["vend."]);
+    let bob = subscribe(&bus, BOB, &["vend."]);
     zap.allowed().revoke(Domain::Bus, &public(BOB));
     eventually("bob is refused", || zap.allowed().refused().unknown_key > 0);
-    await_return(&alice, || bus.stats().publish.subscriptions >= 3);
-    publish(&bus, "price.EUR", "for members");
-    assert_eq!(next(&alice), pair("price.EUR", "for members"));
+    publish(&bus, "vend.m1", "for members");
+    assert_eq!(next(&alice), pair("vend.m1", "for members"));
     assert_eq!(bob.recv_bytes(zmq::DONTWAIT), Err(zmq::Error::EAGAIN));
-    assert_eq!(bus.stats().publish.reopened, 1);
+    assert_eq!(bus.stats().publish.subscriptions, 2);
+}
+
+#[test]
+fn a_subscriber_whose_topics_change_returns_with_the_new_ones_and_the_others_stay() {
+    let zap = zap(&[]);
+    let allow = |bobs: &str| {
+        let keys = [(ALICE, "vend."), (BOB, bobs)];
+        let keys = keys.map(|(who, topic)| (public(who), [topic.to_owned()].into()));
+        zap.allowed().replace(Domain::Bus, keys.into()).unwrap();
+    };
+    allow("vend.m1");
+    let bus = start(&zap);
+    let [alice, bob] = [ALICE, BOB].map(|who| subscribe(&bus, who, &["vend."]));
+    allow("vend.m2");
+    await_return(&bob, || bus.stats().publish.subscriptions >= 3);
+    publish(&bus, "vend.m1", "no longer bob's");
+    publish(&bus, "vend.m2", "now bob's");
+    assert_eq!(next(&bob), pair("vend.m2", "now bob's"));
+    assert_eq!(next(&alice), pair("vend.m1", "no longer bob's"));
+    assert_eq!(bus.stats().publish.subscriptions, 3);
 }
 
 #[test]
@@ -226,6 +245,7 @@ fn who_sends_what_is_no_subscription_is_cut_off_and_gets_nothing_of_others() {
     ];
     zap.allowed().replace(Domain::Bus, keys.into()).unwrap();
     let bus = start(&zap);
+    let earlier = subscribe(&bus, BOB, &["tab"]);
     // An XSUB may send anything.
     let alice = client(zmq::XSUB, ALICE, NODE);
     alice.connect(bus.endpoint()).unwrap();
@@ -238,6 +258,7 @@ fn who_sends_what_is_no_subscription_is_cut_off_and_gets_nothing_of_others() {
     let bob = subscribe(&bus, BOB, &["tab"]);
     publish(&bus, "tab", "bob's balance");
     assert_eq!(next(&bob), pair("tab", "bob's balance"));
+    assert_eq!(next(&earlier), pair("tab", "bob's balance"));
     assert_eq!(alice.recv_bytes(zmq::DONTWAIT), Err(zmq::Error::EAGAIN));
     assert_eq!(bus.stats().publish.malformed, 1);
 }
