@@ -40,6 +40,12 @@ changes! {
     4 MachineIncidents: "The people in charge of a machine are told when something stops working, and when it works again."
     4 SideChainsFollowNodes: "A side chain goes on with the new keys, disks and successors of its nodes."
     4 LightningFollowsKey: "A node that gives itself a new key keeps its Lightning terms and invoices."
+    4 SharesByOperator: "When a block or a queue of deadlines is full, each operator still gets a share of it."
+    4 PastStaysAtSite: "What a machine has sold and reported stays with the site at which it stood."
+    4 ReleasesHold: "A release ends all of an operator's offers, outlasts the site that it names, and finds room for the roles that it returns."
+    4 ClosingIsImmediate: "A club that closes to a partner refuses its guests' fobs at once."
+    4 NoHoldOnOthers: "A club changes the price of a shared product for itself, goods in transit do not keep a site, and a handover moves all quotas."
+    4 PartnerHistoryEnds: "Only the newest messages exchanged with a partner are kept, and a former partner can send few."
 }
 
 impl Change {

@@ -91,7 +91,7 @@ fn is_for(state: &dyn StateRead, reader: &Reader, vend_id: &str, frame: &BusFram
         return false;
     };
     match event {
-        _ if vend_id.is_empty() => audience::sees(state, reader, &body.topic, event),
+        _ if vend_id.is_empty() => audience::sees_event(state, reader, &body),
         Event::Vend(changed) => {
             let is_it = changed.vend.as_ref().is_some_and(|one| one.id == vend_id);
             is_it && audience::finds(state, reader, &body.topic, event)

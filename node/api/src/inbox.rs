@@ -67,8 +67,7 @@ pub fn portion(
     for frame in read.frames {
         let bus_body = BusBody::decode(frame.body.as_slice())?;
         portion.reached = portion.reached.max(Cursor::of(&bus_body));
-        let concerns = |event| owner.is_concerned(snapshot, &bus_body.topic, event);
-        if fits_any(topics, &bus_body.topic) && bus_body.event.as_ref().is_some_and(concerns) {
+        if fits_any(topics, &bus_body.topic) && owner.is_concerned(snapshot, &bus_body) {
             portion.events.push((bus_body, frame));
         }
     }
@@ -105,8 +104,7 @@ impl Wish {
         }
         let mut portion = portion(snapshot, &self.owner(snapshot)?, &self.asked.topics, after)?;
         portion.events.retain(|(bus_body, _)| {
-            let sees = |event| audience::sees(snapshot, &reader, &bus_body.topic, event);
-            self.asker.reads(&bus_body.topic) && bus_body.event.as_ref().is_some_and(sees)
+            self.asker.reads(&bus_body.topic) && audience::sees_event(snapshot, &reader, bus_body)
         });
         // Whoever checks the frame gets the event exactly as it was certified.
         if !self.asked.prove {

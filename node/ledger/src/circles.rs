@@ -1,5 +1,6 @@
 //! Audiences as names that an index can look up. A record is filed under its circles, and a reader
-//! [`sees`](crate::audience::sees) it exactly if they are in one of them.
+//! [`sees`](crate::audience::sees) it exactly if they are in one of them. The exception is a machine that
+//! has moved: the staff of all its sites are in its circle, but each sees only their own sales.
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::text::Encrypted;
@@ -10,7 +11,7 @@ use crate::StateRead;
 use crate::community::tasks;
 use crate::core::audience::{Audience, Reader, Whose, audience_of};
 use crate::identity::sites::{self, groups, rights};
-use crate::identity::visibility;
+use crate::identity::{machine_places, visibility};
 
 const EVERYBODY: &str = "all";
 const OFFICERS: &str = "officers";
@@ -94,7 +95,7 @@ pub fn of_reader(state: &dyn StateRead, reader: &Reader) -> Vec<String> {
             all.extend(named('l', tasks::query::ids_of(state, id)));
             if matches!(reader, Reader::Staff(_)) {
                 let read = with(Permission::Read);
-                all.extend(named('v', sites::query::machine_ids(state, &read)));
+                all.extend(named('v', machine_places::machines_ever_at(state, &read)));
                 all.extend(named('s', read));
             }
         }

@@ -4,6 +4,7 @@ pub(crate) mod club_records;
 pub(crate) mod foreign_members;
 pub(crate) mod grants;
 pub(crate) mod invitations;
+pub(crate) mod machine_places;
 pub(crate) mod machine_records;
 pub(crate) mod members;
 pub(crate) mod nodes;

@@ -4,7 +4,7 @@
 use dctrl_proto::site::Permission;
 use dctrl_proto::topic::{check_patterns, meets};
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{InboxRequest, MachineId, MemberId, Refusal, SiteId};
+use dctrl_proto::v1::{BusBody, InboxRequest, MachineId, MemberId, Refusal, SiteId};
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Reader, audience_of, audiences, require_known};
@@ -114,9 +114,12 @@ impl Owner {
         ))
     }
 
-    /// Whether an event with this topic belongs in this inbox.
+    /// Whether an event belongs in this inbox.
     #[must_use]
-    pub fn is_concerned(&self, state: &dyn StateRead, topic: &str, event: &Event) -> bool {
+    pub fn is_concerned(&self, state: &dyn StateRead, body: &BusBody) -> bool {
+        let (topic, Some(event)) = (body.topic.as_str(), &body.event) else {
+            return false;
+        };
         // Signs of life, and lists that the next one replaces.
         if matches!(
             event,
@@ -130,7 +133,7 @@ impl Owner {
             }
             (Self::Member(_), _) => false,
             (Self::Machine(id), _) => visibility::machine_in(topic) == Some(id),
-            (Self::Site(id), _) => visibility::locations(state, topic, event)
+            (Self::Site(id), _) => visibility::locations(state, topic, event, body.time_ms)
                 .iter()
                 .any(|at| sites::is_within(state, at, id)),
         }

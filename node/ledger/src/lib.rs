@@ -80,6 +80,7 @@ static FEATURES: &[(u32, &[&Feature])] = &[(0, IN_EVERY_VERSION), (4, SINCE_VERS
 static SINCE_VERSION_4: &[&Feature] = &[
     &vending::vends::quotes::FEATURE,
     &vending::incidents::FEATURE,
+    &federation::bounds::SINCE_VERSION_4,
 ];
 
 static IN_EVERY_VERSION: &[&Feature] = &[

@@ -24,7 +24,7 @@ use crate::search::Index;
 const FILE: &str = "indexes.sqlite";
 
 /// Raise the number when the tables, the words or the sums change within a version of the program.
-const FORMAT: &str = concat!("1 ", env!("CARGO_PKG_VERSION"));
+const FORMAT: &str = concat!("2 ", env!("CARGO_PKG_VERSION"));
 
 /// A power cut can undo the last transactions, but cannot damage the file.
 const SETTINGS: &str = "

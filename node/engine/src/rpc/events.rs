@@ -56,17 +56,41 @@ impl Rights {
         }
     }
 
-    /// Drops the frames that concern other sites.
-    fn retain(&self, state: &dyn StateRead, frames: &mut Vec<BusFrame>) {
-        let Some(key) = self.api_key.clone() else {
-            return;
-        };
-        let reader = Reader::Program(key.into());
+    fn is_node(&self) -> bool {
+        self.grants.iter().any(String::is_empty)
+    }
+
+    fn is_machine(&self) -> bool {
+        let is_machines = |one: &String| one.starts_with("machine.") && one.ends_with('.');
+        self.grants.iter().any(is_machines)
+    }
+
+    /// Drops the frames that concern other sites. Returns the height of the last one that was in a
+    /// granted topic, which happens when a machine has moved.
+    fn retain(&self, state: &dyn StateRead, frames: &mut Vec<BusFrame>) -> Option<u64> {
+        if self.is_node() {
+            return None;
+        }
+        let program = self.api_key.clone().map(|key| Reader::Program(key.into()));
+        let has_whole_topics = program.is_none() || self.is_machine();
+        let mut hidden_height = None;
         frames.retain(|frame| {
-            let BusBody { topic, event, .. } = body(frame);
-            self.grants.iter().any(|one| topic::matches(one, &topic))
-                || event.is_some_and(|event| audience::sees(state, &reader, &topic, &event))
+            let body = body(frame);
+            let is_granted = self
+                .grants
+                .iter()
+                .any(|one| topic::matches(one, &body.topic));
+            let is_shown =
+                (is_granted && has_whole_topics && !audience::is_hidden_from_machine(state, &body))
+                    || program
+                        .iter()
+                        .any(|it| audience::sees_event(state, it, &body));
+            if is_granted && !is_shown {
+                hidden_height = Some(body.height);
+            }
+            is_shown
         });
+        hidden_height
     }
 }
 
@@ -100,7 +124,10 @@ impl RpcHandler {
             asked => asked.min(FRAMES_PER_REPLY_MAX),
         } as usize;
         let start = (replay.after_height, replay.after_sub_index);
-        let (mut after, mut portion) = (start, most);
+        let (mut after, mut portion, mut first_height) = (start, most, 0);
+        // These callers would wait for ever for a hidden frame that the next one names.
+        let closes_gaps = rights.is_machine()
+            || matches!(&replay.topics[..], [one] if !one.is_empty() && !one.ends_with('.'));
         loop {
             let mut read = match snapshot.frames(after, &topics, portion) {
                 Err(StoreError::Pruned { first }) => {
@@ -112,7 +139,11 @@ impl RpcHandler {
                 read => read.map_err(|error| unreadable(&error))?,
             };
             let last = read.frames.last().map(|it| Cursor::of(&body(it)));
-            rights.retain(&snapshot, &mut read.frames);
+            if let Some(height) =
+                (rights.retain(&snapshot, &mut read.frames)).filter(|_| closes_gaps)
+            {
+                first_height = height + 1;
+            }
             // The caller could not get past a block that begins with a full reply of hidden frames.
             let is_stuck = read.frames.is_empty() && (read.covered_height, u32::MAX) <= start;
             if let Some(last) = last.filter(|_| is_stuck && read.more) {
@@ -127,7 +158,7 @@ impl RpcHandler {
                 frames: read.frames,
                 covered_height: read.covered_height,
                 more: read.more,
-                first_height: read.first_height,
+                first_height: read.first_height.max(first_height),
             });
         }
     }
@@ -141,10 +172,8 @@ impl RpcHandler {
         let snapshot = self.store.snapshot();
         let mut rights = self.rights(&snapshot, caller);
         // A page has only one reader, and a machine must keep its own records.
-        let is_machines = |one: &String| one.starts_with("machine.") && one.ends_with('.');
-        rights
-            .api_key
-            .take_if(|_| rights.grants.iter().any(is_machines));
+        let is_machine = rights.is_machine() && !rights.is_node();
+        rights.api_key.take_if(|_| is_machine);
         let wanted = GetFacts {
             topics: rights.within(&wanted.topics)?,
             ..wanted.clone()
@@ -152,7 +181,10 @@ impl RpcHandler {
         let reader = rights
             .api_key
             .map_or(Reader::Officer, |key| Reader::Program(key.into()));
-        let page = records::page_within(&snapshot, &reader, &wanted, &|_| true)?;
+        let mut page = records::page_within(&snapshot, &reader, &wanted, &|_| true)?;
+        if is_machine {
+            (page.events).retain(|it| !audience::is_hidden_from_machine(&snapshot, it));
+        }
         Ok(FactsReply {
             height: page.height,
             events: page.events,

@@ -11,6 +11,7 @@ use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::club_records;
 use crate::identity::persons::{addresses, custodians};
+use crate::identity::responsibility::shares;
 use crate::identity::sites::{self, people};
 
 const TABLES: &[&[u8]] = &[b"custody-handover/", b"custody-handover-at/"];
@@ -49,6 +50,7 @@ static BY_NODE: Index = Index {
 static HANDOVERS: Queue = Queue {
     table: TABLES[0],
     times: Some(TABLES[1]),
+    operator_of: Some(shares::of_site),
     fire: |scope, id| custodians::settle_club(scope, &id.into()),
 };
 

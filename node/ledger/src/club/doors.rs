@@ -8,6 +8,7 @@ mod actions {
     pub(super) mod unlock;
 }
 pub(crate) mod access_log;
+pub(crate) mod closing;
 pub(super) mod lists;
 mod retention;
 mod reviews;

@@ -36,6 +36,7 @@ use crate::core::feature::Feature;
 use crate::core::scope::Scope;
 use crate::core::{clock, tables};
 use crate::identity::club_records;
+use crate::identity::responsibility::shares;
 
 pub(crate) use actions::transfer::{
     apply_transfer, forget_transfer, record_transfer, recorded_transfer, require_transfer,
@@ -72,6 +73,7 @@ pub(crate) static FEATURE: Feature = Feature {
 static REVIEWS: Queue = Queue {
     table: keys::REVIEWS,
     times: Some(keys::REVIEW_TIMES),
+    operator_of: Some(shares::of_member),
     fire: |scope, id| {
         // A review reads the club, the household and its open invoices, often without changing them.
         scope.meter().declare(150);

@@ -28,6 +28,7 @@ use crate::core::keys::text;
 use crate::core::refuse::invalid;
 use crate::core::scope::Scope;
 use crate::core::tables;
+use crate::identity::responsibility::shares;
 use crate::identity::sites::rights;
 use crate::identity::{club_records, members};
 use crate::jobs::email;
@@ -52,6 +53,7 @@ pub(crate) static FEATURE: Feature = Feature {
 static MONTH_ENDS: Queue = Queue {
     table: MONTHS,
     times: Some(MONTH_TIMES),
+    operator_of: Some(shares::of_site),
     fire: |scope, id| email_monthly_reports(scope, &id.into()),
 };
 

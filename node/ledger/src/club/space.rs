@@ -22,6 +22,7 @@ use crate::core::refuse::{ensure, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
+use crate::identity::responsibility::shares;
 use crate::identity::sites::{self, rights};
 use crate::identity::{club_records, machine_records};
 use crate::vending::{conditions, machines::lease};
@@ -60,6 +61,7 @@ pub(crate) static FEATURE: Feature = Feature {
 static REVIEWS: Queue = Queue {
     table: DEADLINES[0],
     times: Some(DEADLINES[1]),
+    operator_of: Some(shares::of_site),
     fire: |scope, site_id| {
         if let Some(space) = find(scope, &site_id.into()) {
             save(scope, space);

@@ -26,6 +26,7 @@ use crate::core::refuse::{ensure, not_found, precond};
 use crate::core::scope::{Scope, View};
 use crate::core::search::{Document, Searchable};
 use crate::core::tables;
+use crate::identity::responsibility::shares;
 use crate::identity::{club_records, visibility};
 use crate::jobs::email;
 
@@ -92,6 +93,9 @@ pub(crate) static BY_OWNER: Index = Index {
 static OVERDUE: Queue = Queue {
     table: LOANS,
     times: Some(LOAN_TIMES),
+    operator_of: Some(|state, id| {
+        shares::of_site(state, &find(state, id).unwrap_or_default().site_id)
+    }),
     fire: |scope, id| {
         let asset = find(scope, id).expect("no asset is deleted");
         let words = format!(

@@ -5,12 +5,16 @@
 //!
 //! Signers compete within four groups, each with a budget of its own, so that no flood of other
 //! actions holds up a sale, or what machines and nodes report. Work is in the units of [`meter`](super::meter).
+//!
+//! If a group's budget is not enough, each operator still has an equal part of it in reserve for
+//! their members and machines. Nobody's operator is looked up until an action would be deferred.
 
 use std::collections::BTreeMap;
 
 use dctrl_proto::action::{self, Tag};
-use dctrl_proto::v1::Refusal;
+use dctrl_proto::v1::{MemberId, Refusal};
 
+use crate::StateRead;
 use crate::core::caller::Principal;
 use crate::core::envelope::Envelope;
 use crate::core::meter::{Exceeded, Limits, WRITTEN_BYTES_PER_UNIT};
@@ -39,6 +43,9 @@ const SIGNATURE_WORK: u64 = 50;
 
 /// No further action of a group starts once the group has done this much in a block.
 const GROUP_WORK: u64 = 500_000;
+
+/// Not even the operators' reserves last beyond this. Those of two operators cannot reach it.
+const GROUP_WORK_MAX: u64 = 2 * (GROUP_WORK + ACTION.work_max) + GROUP_WORK;
 
 /// No further action of a signer starts once they have done this much in a block. The share is
 /// smaller if more than five signers of a group are in the block.
@@ -119,6 +126,66 @@ impl Account {
     }
 }
 
+/// How blocks and queues are shared among operators, of whom this layer knows nothing.
+#[derive(Clone, Copy)]
+pub(crate) struct Sharing {
+    pub(crate) is_needed: fn(&dyn StateRead) -> bool,
+    pub(crate) operator_of: fn(&dyn StateRead, &Principal) -> MemberId,
+}
+
+/// `None` if there is nobody to share with.
+pub(crate) fn sharing(scope: &Scope<'_>) -> Option<Sharing> {
+    let sharing = scope.features().find_map(|it| it.sharing);
+    sharing.filter(|it| (it.is_needed)(scope))
+}
+
+/// One operator's part of a group's budget.
+struct Reserve {
+    left: u64,
+    /// The budget per signer.
+    share: u64,
+}
+
+#[derive(Default)]
+struct Reserves {
+    all: Vec<Reserve>,
+    /// The position of each signer's reserve.
+    positions: BTreeMap<Account, usize>,
+}
+
+impl Reserves {
+    /// Divides each group's budget among the operators, less what their signers have done so far.
+    fn new(scope: &Scope<'_>, signers: &BTreeMap<Account, u64>) -> Self {
+        let mut reserves = Self::default();
+        let Some(sharing) = sharing(scope) else {
+            return reserves;
+        };
+        let mut groups = BTreeMap::<Group, BTreeMap<MemberId, Vec<&Account>>>::new();
+        for account in signers.keys() {
+            let operator_id = (sharing.operator_of)(scope, &account.1);
+            let operators = groups.entry(account.0).or_default();
+            operators.entry(operator_id).or_default().push(account);
+        }
+        for operators in groups.into_values() {
+            let part = GROUP_WORK / operators.len() as u64;
+            for accounts in operators.into_values() {
+                let position = reserves.all.len();
+                reserves.all.push(Reserve {
+                    left: part.saturating_sub(accounts.iter().map(|it| signers[*it]).sum()),
+                    share: (part / accounts.len() as u64).clamp(1, SIGNER_WORK),
+                });
+                let positions = accounts.into_iter().map(|it| (it.clone(), position));
+                reserves.positions.extend(positions);
+            }
+        }
+        reserves
+    }
+
+    fn of(&mut self, account: &Account) -> Option<&mut Reserve> {
+        self.all.get_mut(*self.positions.get(account)?)
+    }
+}
+
 /// The work that each group and each signer has done in one block.
 pub(crate) struct Budget {
     signers: BTreeMap<Account, u64>,
@@ -126,6 +193,8 @@ pub(crate) struct Budget {
     work: [u64; 4],
     /// The budget per signer, indexed by group.
     shares: [u64; 4],
+    /// `None` until an action needs them.
+    reserves: Option<Reserves>,
 }
 
 impl Budget {
@@ -147,19 +216,29 @@ impl Budget {
             signers,
             work: [0; 4],
             shares: counts.map(|count| SIGNER_WORK.min(GROUP_WORK / u64::max(count, 1))),
+            reserves: None,
         }
     }
 
     /// How much more this account may do. With 0, no further action of theirs may start.
-    pub(crate) fn left(&self, account: &Account) -> u64 {
+    pub(crate) fn left(&mut self, scope: &Scope<'_>, account: &Account) -> u64 {
         let group = account.0 as usize;
         let own = self.signers.get(account).copied().unwrap_or(0);
         let of_group = GROUP_WORK.saturating_sub(self.work[group]);
-        of_group.min(self.shares[group].saturating_sub(own))
+        let left = of_group.min(self.shares[group].saturating_sub(own));
+        if left > 0 || self.work[group] >= GROUP_WORK_MAX {
+            return left;
+        }
+        let reserves = (self.reserves).get_or_insert_with(|| Reserves::new(scope, &self.signers));
+        let reserve = reserves.of(account);
+        reserve.map_or(0, |it| it.left.min(it.share.saturating_sub(own)))
     }
 
     pub(crate) fn charge(&mut self, account: Account, work: u64) {
         self.work[account.0 as usize] += work;
+        if let Some(reserve) = self.reserves.as_mut().and_then(|it| it.of(&account)) {
+            reserve.left = reserve.left.saturating_sub(work);
+        }
         *self.signers.entry(account).or_default() += work;
     }
 }

@@ -5,12 +5,17 @@
 //!
 //! A deadline cannot be refused. If it exceeds a limit or is voided, it is *suspended*: its row is
 //! marked and does not fire. Its record can still be given a new deadline.
+//!
+//! A queue that falls behind serves the operators in turn: see [`backlog`].
+
+mod backlog;
 
 use crate::StateRead;
 use crate::core::keys::text;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::{budget, clock, feature, migration, tables, void};
 use dctrl_proto::protocol_version::NEWEST;
+use dctrl_proto::v1::MemberId;
 
 /// The most deadlines that one queue fires per block. The rest wait for the next block.
 const FIRED_PER_BLOCK_MAX: usize = 10_000;
@@ -21,12 +26,17 @@ const PAGE: usize = 256;
 /// The row value that marks a deadline as suspended. Other deadlines have an empty value.
 const SUSPENDED: &[u8] = b"suspended";
 
+/// Finds the operator whose share of a queue pays for the deadline with this id. It must not panic.
+type OperatorOf = fn(&dyn StateRead, &str) -> MemberId;
+
 /// The deadlines of one kind of record.
 pub(crate) struct Queue {
     /// The table of deadlines.
     pub(crate) table: &'static [u8],
     /// The table that maps each id to its due time. `None` if the record stores that itself.
     pub(crate) times: Option<&'static [u8]>,
+    /// `None` if nobody waits for this work, or no operator can pile it up. It needs `times`.
+    pub(crate) operator_of: Option<OperatorOf>,
     /// Handles the deadline for this id. The deadline's row has already been removed.
     pub(crate) fire: fn(&mut Scope<'_>, &str),
 }
@@ -51,19 +61,24 @@ impl Queue {
 
     /// The due time for this id, if it has a deadline.
     pub(crate) fn due_ms(&self, state: &dyn StateRead, id: &str) -> Option<u64> {
+        self.find(state, id).map(|(due_ms, _)| due_ms)
+    }
+
+    /// The due time for this id, and its lane if it waits in the backlog.
+    fn find(&self, state: &dyn StateRead, id: &str) -> Option<(u64, Vec<u8>)> {
         let value = state.get(&self.time(id))?;
-        let value = value.as_slice().try_into().expect("a deadline is 8 bytes");
-        Some(u64::from_be_bytes(value))
+        let (due_ms, lane) = value.split_first_chunk().expect("a time has 8 bytes");
+        Some((u64::from_be_bytes(*due_ms), lane.to_vec()))
     }
 
     /// Sets or replaces the deadline for this id. `None` cancels it.
     pub(crate) fn set(&self, scope: &mut Scope<'_>, id: &str, due_ms: Option<u64>) {
-        let before = self.due_ms(scope, id);
-        if before == due_ms {
-            return;
-        }
-        if let Some(before) = before {
-            scope.delete(self.key(before, id));
+        match self.find(scope, id) {
+            Some((before, _)) if Some(before) == due_ms => return,
+            Some((before, lane)) if lane.is_empty() => scope.delete(self.key(before, id)),
+            Some((before, lane)) => scope.delete(self.in_lane(&lane, &self.key(before, id))),
+            None if due_ms.is_none() => return,
+            None => {}
         }
         match due_ms {
             Some(due_ms) => {
@@ -99,12 +114,24 @@ impl Queue {
         Some(self.parse(&key).0)
     }
 
-    /// Fires due deadlines in time order until the block's budget runs out. Handlers only schedule
-    /// deadlines in the future, so one pass over the queue finds them all.
+    /// Fires due deadlines until the block's budget runs out.
     pub(crate) fn fire_due(&self, scope: &mut Scope<'_>) {
-        if (self.next_ms(scope)).is_none_or(|at_ms| at_ms > scope.time_ms()) {
+        let Some(next_ms) = (self.next_ms(scope)).filter(|at_ms| *at_ms <= scope.time_ms()) else {
             return;
+        };
+        let operator_of = (self.operator_of).filter(|_| scope.has(Change::SharesByOperator));
+        if let Some(operator_of) = operator_of.filter(|_| next_ms == backlog::MARK_MS) {
+            return self.work_off_backlog(scope, operator_of);
         }
+        let is_behind = !self.fire_in_order(scope);
+        if is_behind && operator_of.is_some() && budget::sharing(scope).is_some() {
+            scope.put_bytes(self.backlog_mark(), &[]);
+        }
+    }
+
+    /// Fires due deadlines in time order, and returns whether it has reached their end. Handlers
+    /// only schedule deadlines in the future, so one pass over the queue finds them all.
+    fn fire_in_order(&self, scope: &mut Scope<'_>) -> bool {
         let work_max = scope.work() + budget::QUEUE_WORK;
         let mut after: Option<Vec<u8>> = None;
         let mut left = FIRED_PER_BLOCK_MAX;
@@ -112,13 +139,13 @@ impl Queue {
             let page = scope.scan(self.table, after.as_deref(), PAGE.min(left));
             left -= page.len();
             let Some((last, _)) = page.last() else {
-                return;
+                return true;
             };
             after = Some(last.clone());
             for (key, _) in page {
-                let is_full = scope.work() >= work_max;
-                if is_full || self.parse(&key).0 > scope.time_ms() {
-                    return;
+                let is_later = self.parse(&key).0 > scope.time_ms();
+                if is_later || scope.work() >= work_max {
+                    return is_later;
                 }
                 // An earlier handler may have rescheduled this one.
                 if scope.get(&key).is_some_and(|value| value != SUSPENDED) {
@@ -126,6 +153,7 @@ impl Queue {
                 }
             }
         }
+        false
     }
 
     fn fire_or_suspend(&self, scope: &mut Scope<'_>, key: Vec<u8>) {

@@ -251,7 +251,7 @@ fn transaction(scope: &mut Scope<'_>, envelope: &Envelope, budget: &mut Budget) 
         return Ended::Void;
     }
     let account = Account::new(scope, caller.principal.clone(), envelope);
-    let (before, left) = (scope.work(), budget.left(&account));
+    let (left, before) = (budget.left(scope, &account), scope.work());
     if left == 0 {
         return Ended::Deferred;
     }

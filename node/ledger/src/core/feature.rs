@@ -15,6 +15,7 @@ use dctrl_proto::v1::{
 
 use crate::StateRead;
 use crate::core::audit::{ChangedRow, Findings, Sums};
+use crate::core::budget::Sharing;
 use crate::core::caller::Caller;
 use crate::core::deadlines::Queue;
 use crate::core::genesis::Problems;
@@ -24,7 +25,7 @@ use crate::core::migration::Migration;
 use crate::core::personal::PersonalTable;
 use crate::core::records::Source;
 use crate::core::registry::ActionKind;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::tree::Provable;
 
 /// A feature's description of itself. Fields that it does not need come from `Feature::NONE`.
@@ -85,6 +86,8 @@ pub(crate) struct Feature {
     pub(crate) owed_to_partners_sats: fn(&dyn StateRead) -> SignedSats,
     /// The member whose share of a block pays for this member's actions, if it is not their own.
     pub(crate) charged_to: fn(&dyn StateRead, &MemberId) -> Option<MemberId>,
+    /// Shares blocks and queues among the operators. At most one feature has this.
+    pub(crate) sharing: Option<Sharing>,
     /// The members who have to agree before a machine moves to a site.
     pub(crate) machine_move_parties: fn(&View<'_>, &Machine, &SiteId) -> Vec<MemberId>,
     /// Whether it would react to a heartbeat, which then needs consensus. Only used outside blocks.
@@ -163,6 +166,8 @@ pub(crate) struct SiteBlocker {
     records: Records,
     /// See [`Self::reserving`].
     pub(crate) reserves: Option<fn(&dyn StateRead, &SiteId) -> bool>,
+    /// The change with which it ends.
+    pub(crate) until: Option<Change>,
 }
 
 enum Records {
@@ -182,6 +187,7 @@ impl SiteBlocker {
             position,
             records,
             reserves: None,
+            until: None,
         }
     }
 
@@ -195,6 +201,7 @@ impl SiteBlocker {
             position,
             records,
             reserves: None,
+            until: None,
         }
     }
 
@@ -202,6 +209,11 @@ impl SiteBlocker {
     /// not block its removal. If any `exist_at` the site, its id is reserved instead.
     pub(crate) const fn reserving(mut self, exist_at: fn(&dyn StateRead, &SiteId) -> bool) -> Self {
         self.reserves = Some(exist_at);
+        self
+    }
+
+    pub(crate) const fn until(mut self, change: Change) -> Self {
+        self.until = Some(change);
         self
     }
 
@@ -246,6 +258,7 @@ impl Feature {
         member_tab: None,
         owed_to_partners_sats: |_| SignedSats::ZERO,
         charged_to: |_, _| None,
+        sharing: None,
         machine_move_parties: |_, _, _| Vec::new(),
         proposer: None,
         member_status_changed: |_, _| {},

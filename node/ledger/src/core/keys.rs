@@ -40,6 +40,8 @@ pub(crate) const MIGRATIONS: &[u8] = b"migration/";
 pub(crate) const SUSPENDED_BY: &[u8] = b"suspended-by/";
 /// Where each unfinished sweep goes on.
 pub(crate) const SWEEPS: &[u8] = b"sweep/";
+/// By queue, operator, time and id: the deadlines of the queues that have fallen behind.
+pub(crate) const BACKLOGS: &[u8] = b"backlog/";
 const RECEIPTS: &[u8] = b"receipt/";
 /// By action id: the height and the digest of a receipt that has expired.
 const RECEIPT_DIGESTS: &[u8] = b"receipt-digest/";
@@ -67,6 +69,7 @@ pub(crate) const TABLES: &[&[u8]] = &[
     TOTALS,
     INDEX_PROGRESS,
     SWEEPS,
+    BACKLOGS,
     MIGRATIONS,
     super::recovery::COUNT,
     super::former_keys::OWNERS,

@@ -20,6 +20,8 @@ pub(crate) const JOINING_DAYS: Since = Since(2);
 pub(crate) const CUSTODY_ENDS: Since = Since(3);
 /// A side chain limits its blocks and what it stores. It keeps the version that it was founded with.
 pub(crate) const SIDE_CHAIN_LIMITS: Since = Since(3);
+/// A side chain also deletes the old readings of machines that send no new ones.
+pub(crate) const SILENT_MACHINES: Since = Since(4);
 
 impl Since {
     pub(crate) fn is_in(self, protocol_version: u32) -> bool {

@@ -2,13 +2,17 @@
 //!
 //! These tables, indexes and hooks serve other features, but have a later place in the order.
 
-use crate::club::contracts;
+use dctrl_proto::v1::SiteId;
+
+use crate::club::{contracts, doors, reports};
 use crate::community::equipment;
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::index::Derived;
+use crate::core::scope::Change;
+use crate::federation::decisions::{recount, release};
 use crate::federation::{partners, side_chains};
-use crate::identity::{responsibility, sites};
-use crate::vending::catalogue::owner;
+use crate::identity::{machine_places, responsibility, sites};
+use crate::vending::catalogue::{kept_prices, owner};
 use crate::vending::lightning::takers;
 use crate::vending::machines;
 use crate::vending::restocking::shipments;
@@ -39,7 +43,8 @@ pub(crate) static FEATURE: Feature = Feature {
             19,
             || reason!("part/site_goods_sent"),
             |state, id| shipments::BY_ORIGIN.has(state, id),
-        ),
+        )
+        .until(Change::NoHoldOnOthers),
         SiteBlocker::any(20, || reason!("part/site_products"), owner::owns_any)
             .reserving(owner::owns_any),
     ],
@@ -50,5 +55,33 @@ pub(crate) static FEATURE: Feature = Feature {
         takers::forget_site(scope, id);
     },
     site_removed: takers::forget_site,
+    ..Feature::NONE
+};
+
+/// What protocol version 4 has added.
+pub(crate) static SINCE_VERSION_4: Feature = Feature {
+    name: "more_bounds",
+    tables: &[
+        &[
+            doors::closing::TABLE,
+            kept_prices::TABLE,
+            sites::reserved::TOPS,
+            partners::catch_up::HISTORY_SIZES,
+        ],
+        machine_places::TABLES,
+        recount::TABLES,
+    ],
+    migrations: &[
+        &recount::PAST_HANDOVERS,
+        &partners::catch_up::OLD_HISTORY,
+        &reports::log::PLACES,
+    ],
+    deadlines: &[&recount::QUEUE],
+    blocks_site_removal: &[
+        SiteBlocker::any(21, || reason!("part/site_releases"), release::names)
+            .reserving(release::names),
+    ],
+    sharing: Some(responsibility::shares::SHARING),
+    site_created: |scope, id| machine_places::hand_on(scope, id, &SiteId::NONE),
     ..Feature::NONE
 };

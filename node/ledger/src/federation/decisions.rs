@@ -25,7 +25,8 @@ mod open;
 pub(crate) mod operators;
 pub(crate) mod query;
 mod records;
-mod release;
+pub(super) mod recount;
+pub(super) mod release;
 mod settle;
 mod wallet;
 

@@ -25,7 +25,7 @@ use crate::core::tables;
 use crate::core::tree::Provable;
 use crate::identity::responsibility::quota::Quota;
 
-const CHAINS: &[u8] = b"side-chain/";
+pub(super) const CHAINS: &[u8] = b"side-chain/";
 const ANCHORS: &[u8] = b"anchor/";
 
 /// Running side chains are limited because each costs its nodes a store and several threads.
@@ -86,6 +86,11 @@ fn unknown(name: &str) -> Refusal {
 
 pub(crate) fn running(state: &dyn StateRead) -> impl Iterator<Item = SideChain> {
     tables::rows(state, CHAINS).filter(|one: &SideChain| !one.closed)
+}
+
+/// Counts a side chain, even a closed one, for the present operator of its site.
+pub(super) fn recount(scope: &mut Scope<'_>, chain: &SideChain) {
+    FOUNDED.follow_site(scope, &chain.name, &chain.site_id);
 }
 
 fn save(scope: &mut Scope<'_>, chain: SideChain) -> String {

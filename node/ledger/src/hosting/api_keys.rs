@@ -68,6 +68,7 @@ static BY_SITE: Index = Index {
 static EXPIRY: Queue = Queue {
     table: ENDS[0],
     times: Some(ENDS[1]),
+    operator_of: None,
     fire: |scope, _| note_change(scope),
 };
 

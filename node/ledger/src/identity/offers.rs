@@ -13,13 +13,14 @@ use crate::StateRead;
 use crate::core::audience::{Audience, Whose};
 use crate::core::caller::Caller;
 use crate::core::deadlines::Queue;
-use crate::core::feature::Feature;
+use crate::core::feature::{Feature, Reaches};
 use crate::core::keys::text;
 use crate::core::money::DAY_MS;
 use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::{ensure, exhausted, not_found};
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
+use crate::identity::responsibility::shares;
 use crate::identity::{responsibility, sites};
 
 /// By member, site and subject. A new offer replaces an older one with the same key.
@@ -56,6 +57,9 @@ pub(crate) static FEATURE: Feature = Feature {
 static EXPIRY: Queue = Queue {
     table: DEADLINES,
     times: Some(DUE),
+    operator_of: Some(|state, row| {
+        shares::of_site(state, row.split_once('/').unwrap_or_default().1)
+    }),
     fire: |scope, row| {
         if let Some(offer) = tables::read(scope, &text(OFFERS, row)) {
             end(scope, &offer);
@@ -151,8 +155,15 @@ pub(crate) fn end(scope: &mut Scope<'_>, like: &Offer) {
 
 /// Ends all offers to a member from a site and those below it.
 pub(crate) fn end_at(scope: &mut Scope<'_>, member_id: &MemberId, site_id: &SiteId) {
+    end_from(scope, member_id, &|state, at| {
+        sites::is_within(state, at, site_id)
+    });
+}
+
+/// Ends all offers to a member from some sites.
+pub(crate) fn end_from(scope: &mut Scope<'_>, member_id: &MemberId, is_meant: &Reaches<'_>) {
     for offer in to_member(scope, member_id) {
-        if sites::is_within(scope, &offer.site_id, site_id) {
+        if is_meant(scope, &offer.site_id) {
             end(scope, &offer);
         }
     }

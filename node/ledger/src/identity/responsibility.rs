@@ -7,6 +7,7 @@
 //! The empty id stands for the sites and staff that belong to no operator. They share one limit.
 
 pub(crate) mod quota;
+pub(crate) mod shares;
 
 use dctrl_proto::action::Role;
 use dctrl_proto::v1::{Member, MemberId, Site, SiteId};
@@ -94,7 +95,7 @@ fn stored(state: &dyn StateRead, table: &[u8], id: &str) -> Option<MemberId> {
     tables::read::<String>(state, &text(table, id)).map(MemberId::from)
 }
 
-fn top(state: &dyn StateRead, site_id: &SiteId) -> Option<SiteId> {
+pub(crate) fn top(state: &dyn StateRead, site_id: &SiteId) -> Option<SiteId> {
     sites::lineage(state, site_id).last().map(|site| site.id)
 }
 

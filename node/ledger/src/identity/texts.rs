@@ -12,6 +12,8 @@ mod allowance;
 pub(crate) mod erasure;
 pub(crate) mod query;
 
+pub(crate) use allowance::recount;
+
 use dctrl_proto::v1::{Club, DataKeeper, SiteId, TextKey, TextKeyKind, TextOwner};
 use prost::Message;
 

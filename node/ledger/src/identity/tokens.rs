@@ -27,6 +27,7 @@ const DUE: &[u8] = b"revoked-due/";
 static FORGOTTEN: Queue = Queue {
     table: DUE,
     times: Some(REVOKED),
+    operator_of: None,
     fire: |_, _| {},
 };
 

@@ -4,33 +4,77 @@ pub(crate) mod reader;
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{ApiKey, MemberId, SiteId};
+use dctrl_proto::v1::{ApiKey, BusBody, MemberId, SiteId, VendChanged};
 
 use crate::StateRead;
 use crate::core::audience::{Among, Audience, Circle, Reader, Whose, audience_of};
 use crate::core::records::RecordEvent;
-use crate::identity::machine_records;
 use crate::identity::sites::{self, groups, people, rights};
+use crate::identity::{machine_places, machine_records, responsibility};
 
-/// Whether a reader may see an event under a topic.
+/// Whether a reader may see a current record, given as the event that publishes it.
 #[must_use]
 pub fn sees(state: &dyn StateRead, reader: &Reader, topic: &str, event: &Event) -> bool {
+    sees_at(state, reader, topic, event, u64::MAX)
+}
+
+/// Whether a reader may see an event of a block. That of a machine stays with the site at which it stood.
+#[must_use]
+pub fn sees_event(state: &dyn StateRead, reader: &Reader, body: &BusBody) -> bool {
+    let sees = |event| sees_at(state, reader, &body.topic, event, body.time_ms);
+    body.event.as_ref().is_some_and(sees)
+}
+
+/// The site to which an event about a machine belongs. A sale keeps the site at which it began.
+fn site_of(state: &dyn StateRead, machine_id: &str, event: &Event, time_ms: u64) -> SiteId {
+    let time_ms = match event {
+        Event::Vend(VendChanged { vend: Some(vend) }) => machine_places::time_of(vend),
+        _ => time_ms,
+    };
+    machine_places::site_at(state, &machine_id.into(), time_ms)
+}
+
+/// Whether an event is a sale that its machine made at another club. Whoever has the machine now has
+/// its key too, so that key must not read it.
+fn is_former_sale(state: &dyn StateRead, machine_id: &str, event: &Event, time_ms: u64) -> bool {
+    let top = |site_id: SiteId| responsibility::top(state, &site_id).unwrap_or(site_id);
+    matches!(event, Event::Vend(_) | Event::Sale(_)) && {
+        let now = machine_records::find(state, &machine_id.into())
+            .unwrap_or_default()
+            .site;
+        let then = site_of(state, machine_id, event, time_ms);
+        then != now && top(then) != top(now)
+    }
+}
+
+/// Whether an event is hidden even from the machine that its topic names.
+#[must_use]
+pub fn is_hidden_from_machine(state: &dyn StateRead, body: &BusBody) -> bool {
+    let machine_id = body.topic.split('.').nth(1).unwrap_or_default();
+    let is_hidden = |event| is_former_sale(state, machine_id, event, body.time_ms);
+    body.event.as_ref().is_some_and(is_hidden)
+}
+
+fn sees_at(
+    state: &dyn StateRead,
+    reader: &Reader,
+    topic: &str,
+    event: &Event,
+    time_ms: u64,
+) -> bool {
     let machine_id = topic.split('.').nth(1).unwrap_or_default();
     let reads = |id: &MemberId, site: &SiteId| rights::has(state, id, site, Permission::Read);
-    let tends = |id| {
-        machine_records::find(state, &machine_id.into())
-            .is_ok_and(|machine| reads(id, &machine.site))
-    };
+    let tends = |id| reads(id, &site_of(state, machine_id, event, time_ms));
     match (reader, audience_of(topic)) {
         (Reader::Officer, _) | (_, Audience::Everybody) => true,
         (Reader::Machine(id), Audience::Machine | Audience::Sale(_) | Audience::Visitors(_))
             if id == machine_id =>
         {
-            true
+            !is_former_sale(state, machine_id, event, time_ms)
         }
         (Reader::Program(key), _) => {
             key.reads(topic)
-                && locations(state, topic, event)
+                && locations(state, topic, event, time_ms)
                     .iter()
                     .any(|at| reaches(state, key, at))
         }
@@ -67,14 +111,17 @@ pub(crate) fn machine_in(topic: &str) -> Option<&str> {
     }
 }
 
-/// The sites whose business an event is.
-pub(crate) fn locations(state: &dyn StateRead, topic: &str, event: &Event) -> Vec<SiteId> {
+/// The sites whose business an event of this time is.
+pub(crate) fn locations(
+    state: &dyn StateRead,
+    topic: &str,
+    event: &Event,
+    time_ms: u64,
+) -> Vec<SiteId> {
     match (event, audience_of(topic), machine_in(topic)) {
         (Event::Site(it), ..) => it.site.iter().map(|site| site.id.clone()).collect(),
         (Event::Club(it), ..) => vec![it.site_id.clone()],
-        (_, _, Some(id)) => {
-            Vec::from_iter(machine_records::find(state, &id.into()).map(|it| it.site))
-        }
+        (_, _, Some(id)) => vec![site_of(state, id, event, time_ms)],
         (_, Audience::Member(whose), _) => {
             let circle = circle(state, whose(state, event), true);
             [circle.staff_of, circle.people_of].concat()

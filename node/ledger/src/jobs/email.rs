@@ -56,6 +56,7 @@ pub(crate) static FEATURE: Feature = Feature {
 static ENDS: Queue = Queue {
     table: keys::ENDS,
     times: Some(keys::END_TIMES),
+    operator_of: None,
     fire: expire,
 };
 
@@ -63,6 +64,7 @@ static ENDS: Queue = Queue {
 static NEWS_ENDS: Queue = Queue {
     table: keys::NEWS_ENDS,
     times: Some(keys::NEWS_END_TIMES),
+    operator_of: None,
     fire: |scope, id| {
         if was_down(scope) {
             return keep_news(scope, id);

@@ -61,6 +61,7 @@ pub(crate) static FEATURE: Feature = Feature {
 static QUEUE: Queue = Queue {
     table: DEADLINES,
     times: Some(DUE),
+    operator_of: None,
     fire: |scope, reference| match trace(scope, reference) {
         Some(trace) if trace.is_gone => reversal::resume(scope, reference, &trace, |_| {}),
         Some(trace) if trace.is_final => release(scope, reference),

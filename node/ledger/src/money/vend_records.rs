@@ -2,13 +2,15 @@
 //!
 //! `vending::vends` writes these records and lists the tables.
 
-use dctrl_proto::v1::{Refusal, Vend};
+use dctrl_proto::v1::{Refusal, SiteId, Vend};
 
 use crate::StateRead;
 use crate::core::audience::Whose;
 use crate::core::keys::text;
 use crate::core::refuse::not_found;
+use crate::core::scope::{Change, View};
 use crate::core::tables;
+use crate::identity::machine_places;
 
 pub(crate) const VENDS: &[u8] = b"vend/";
 
@@ -36,6 +38,13 @@ pub(crate) fn no_vend(id: &str) -> Refusal {
 pub(crate) fn at_address(state: &dyn StateRead, address_index: u32) -> Option<String> {
     let id = state.get(&newest_key(address_index))?;
     Some(String::from_utf8(id).expect("a vend's id is text"))
+}
+
+/// The site at which a sale was made, if its machine has moved since.
+pub(crate) fn former_site(view: &View<'_>, vend: &Vend) -> Option<SiteId> {
+    let find =
+        || machine_places::former_site(view.state, &vend.machine_id, machine_places::time_of(vend));
+    view.has(Change::PastStaysAtSite).then(find)?
 }
 
 /// The buyer's, and that of who asked for the price or redeemed the claim; a guest's

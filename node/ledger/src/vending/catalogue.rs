@@ -6,6 +6,7 @@ mod actions {
     pub(super) mod set_slot;
 }
 pub(crate) mod barcodes;
+pub(crate) mod kept_prices;
 pub(crate) mod keys;
 pub(crate) mod owner;
 pub(crate) mod query;

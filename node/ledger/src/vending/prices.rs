@@ -22,6 +22,7 @@ use crate::core::personal::{PersonalTable, TextUse, VisitText};
 use crate::core::records::{RecordEvent, Source};
 use crate::core::scope::Scope;
 use crate::core::tables;
+use crate::identity::responsibility::shares;
 use crate::identity::{club_records, machine_records, sites};
 use crate::vending::catalogue;
 use crate::vending::programs::due;
@@ -69,6 +70,7 @@ fn texts(_: &dyn StateRead, key: &[u8], value: &[u8], visit: &mut VisitText<'_>)
 static DAYS: Queue = Queue {
     table: TURNS,
     times: Some(TURN_TIMES),
+    operator_of: Some(shares::of_site),
     fire: |scope, id| post(scope, &id.into()),
 };
 
@@ -142,7 +144,8 @@ pub(crate) fn post_by(scope: &mut Scope<'_>, machine: &Machine, rule: Option<&Ru
     );
     let count = slots.len();
     for mut slot in slots {
-        let mut price = for_everybody(&lists, &slot.product_id);
+        let mut price = for_everybody(&lists, &slot.product_id)
+            .or_else(|| catalogue::kept_prices::at(&scope.view(), &slot.product_id, &machine.site));
         if let Some(rule) = rule {
             price = rule.post(scope, &slot, price);
         }

@@ -28,6 +28,7 @@ use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::not_found;
 use crate::core::scope::Scope;
 use crate::core::{ids, tables};
+use crate::identity::responsibility::shares;
 use crate::identity::{club_records, sites};
 
 const PROGRAMS: &[u8] = b"program/";
@@ -68,6 +69,7 @@ pub(crate) static FEATURE: Feature = Feature {
 static HOURS: Queue = Queue {
     table: TURNS,
     times: Some(TURN_TIMES),
+    operator_of: Some(shares::of_site),
     fire: |scope, id| run_site(scope, &id.into()),
 };
 

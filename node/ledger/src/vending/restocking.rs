@@ -9,6 +9,8 @@ mod lots;
 pub(crate) mod query;
 pub(crate) mod shipments;
 
+pub(crate) use actions::route::recount;
+
 use dctrl_proto::calendar::Day;
 use dctrl_proto::v1::SiteId;
 
@@ -18,7 +20,7 @@ use crate::core::index::Derived;
 use crate::core::ring::Ring;
 use crate::identity::club_records;
 
-const ROUTES: &[u8] = b"route/";
+pub(crate) const ROUTES: &[u8] = b"route/";
 const VISITS: Ring = Ring {
     table: b"visit/",
     rows_max: 200,

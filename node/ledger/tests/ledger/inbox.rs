@@ -20,8 +20,7 @@ fn concerned(all: &Federation) -> String {
         .chain(machines)
         .filter(|(_, owner)| {
             all.outputs().iter().any(|emitted| {
-                let is_concerned =
-                    owner.is_concerned(&all.state, &emitted.topic, emitted.event.as_ref().unwrap());
+                let is_concerned = owner.is_concerned(&all.state, emitted);
                 assert!(
                     !is_concerned || matches_any(&owner.topics(), &emitted.topic),
                     "{owner:?} {}",

@@ -8,9 +8,11 @@ mod bounds;
 mod consent;
 mod contracts;
 mod debts;
+mod moves;
 mod offices;
 mod quotas;
 mod reversals;
+mod shares;
 
 use dctrl_ledger::query;
 use dctrl_proto::consent::Pending;

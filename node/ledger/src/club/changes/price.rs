@@ -11,6 +11,7 @@ use crate::core::refuse::{ensure, invalid, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::identity::club_records;
+use crate::identity::responsibility::shares;
 use crate::identity::sites::rights;
 
 pub(super) const TABLES: &[&[u8]] = &[b"plan-price/", b"plan-price-at/"];
@@ -19,6 +20,7 @@ pub(super) const TABLES: &[&[u8]] = &[b"plan-price/", b"plan-price-at/"];
 pub(super) static STARTS: Queue = Queue {
     table: TABLES[0],
     times: Some(TABLES[1]),
+    operator_of: Some(shares::of_site),
     fire: start,
 };
 

@@ -31,7 +31,7 @@ pub(crate) fn hold(
             club.clocks().day(scope.time_ms()),
             &mut membership,
         )?;
-        at_site = Some(enrol::at_site(scope, site_id, id)?);
+        at_site = Some(enrol::at_site(&scope.view(), site_id, id)?);
     }
     let own = membership.terms.get_or_insert_default();
     own.plan_id.clone_from(&agreed.plan_id);

@@ -10,6 +10,7 @@ use crate::core::deadlines::Queue;
 use crate::core::money::{DAY_MS, HOUR_MS};
 use crate::core::scope::Scope;
 use crate::identity::club_records;
+use crate::identity::responsibility::shares;
 
 /// For how long a version can be signed.
 const OPEN_MS: u64 = 60 * DAY_MS;
@@ -17,6 +18,9 @@ const OPEN_MS: u64 = 60 * DAY_MS;
 pub(super) static REVIEWS: Queue = Queue {
     table: keys::REVIEWS,
     times: Some(keys::REVIEW_TIMES),
+    operator_of: Some(|state, id| {
+        shares::of_site(state, &super::find(state, id).unwrap_or_default().site_id)
+    }),
     fire: |scope, id| {
         let contract = contracts::find(scope, id).expect("no contract is deleted");
         review(scope, contract);

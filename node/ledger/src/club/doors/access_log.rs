@@ -13,7 +13,7 @@ use crate::core::ring::Ring;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::sites::rights;
-use crate::identity::{machine_records, responsibility};
+use crate::identity::{machine_places, machine_records, responsibility};
 
 pub(super) const LOG: Ring = Ring {
     table: b"passage/",
@@ -143,8 +143,14 @@ pub fn access_log(
     } else {
         request.limit as usize
     };
+    let mut passages: Vec<Passage> = LOG.newest(state, &machine?.id, count);
+    passages.retain(|it| {
+        machine_places::former_site(state, &it.machine_id, it.time_ms).is_none_or(|site_id| {
+            clubs::query::require_site_reader(state, reader, &site_id).is_ok()
+        })
+    });
     Ok(PassageList {
         height: tables::meta(state).height,
-        passages: LOG.newest(state, &machine?.id, count),
+        passages,
     })
 }

@@ -11,7 +11,7 @@ use dctrl_proto::v1::{
 };
 use prost::Message;
 
-use super::{Entrance, reviews};
+use super::{Entrance, closing, reviews};
 use crate::StateRead;
 use crate::club::{doors, fobs};
 use crate::core::audit::Findings;
@@ -21,6 +21,7 @@ use crate::core::money::HOUR_MS;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::machine_records::{self, DOORS};
+use crate::identity::responsibility::shares;
 use crate::identity::{club_records, members, responsibility, sites};
 
 /// The list entries, by door and fob.
@@ -40,6 +41,7 @@ const LISTED_MAX: usize = fobs::FOBS_MAX as usize;
 pub(super) static QUEUE: Queue = Queue {
     table: DEADLINES,
     times: Some(DUE),
+    operator_of: Some(shares::of_machine),
     fire: |scope, id| sign(scope, tables::must(doors::entrance(scope, &id.into())).door),
 };
 
@@ -69,9 +71,10 @@ fn entry(state: &dyn StateRead, at: &Entrance, fob_id: &[u8]) -> Option<Vec<u8>>
 }
 
 /// A door's list entries. If there are too many, the fobs of the door's own operator have priority.
-fn listed(scope: &Scope<'_>, door: &Door) -> Vec<Vec<u8>> {
+fn listed(scope: &mut Scope<'_>, door: &Door) -> Vec<Vec<u8>> {
     let prefix = pass(door, &[]);
     let mut passes: Vec<_> = tables::walk(scope, &prefix).collect();
+    closing::leave_out(scope, door, &mut passes);
     if passes.len() > LISTED_MAX {
         let site = tables::must(machine_records::find(scope, &door.machine_id)).site;
         let operator_id = responsibility::for_site(scope, &site);

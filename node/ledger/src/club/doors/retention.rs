@@ -11,6 +11,7 @@ use crate::core::money::{DAY_MS, HOUR_MS};
 use crate::core::personal::PersonalTable;
 use crate::core::scope::Scope;
 use crate::core::tables;
+use crate::identity::responsibility::shares;
 use crate::identity::{club_records, machine_records};
 
 pub(super) const TABLES: &[&[u8]] = &[b"passage-expiry/", b"passage-expiry-at/"];
@@ -20,6 +21,7 @@ pub(super) const TABLES: &[&[u8]] = &[b"passage-expiry/", b"passage-expiry-at/"]
 pub(super) static EXPIRIES: Queue = Queue {
     table: TABLES[0],
     times: Some(TABLES[1]),
+    operator_of: Some(shares::of_machine),
     fire: |scope, id| expire(scope, &id.into()),
 };
 

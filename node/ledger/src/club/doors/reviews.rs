@@ -13,27 +13,33 @@ use crate::core::deadlines::Queue;
 use crate::core::keys::text;
 use crate::core::scope::Scope;
 use crate::core::{sweep, tables};
+use crate::identity::responsibility::shares;
 use crate::identity::{machine_records, sites};
 
-const fn queue(
-    table: &'static [u8],
-    times: &'static [u8],
-    fire: fn(&mut Scope<'_>, &str),
-) -> Queue {
-    let times = Some(times);
-    Queue { table, times, fire }
-}
-
 /// By member: their fobs are in doubt.
-pub(super) static MEMBERS: Queue = queue(TABLES[0], TABLES[1], |scope, id| {
-    review_member(scope, &id.into())
-});
+pub(super) static MEMBERS: Queue = Queue {
+    table: TABLES[0],
+    times: Some(TABLES[1]),
+    operator_of: Some(shares::of_member),
+    fire: |scope, id| review_member(scope, &id.into()),
+};
 /// By fob, in hexadecimal: it may open other doors than before.
-pub(super) static FOBS: Queue = queue(TABLES[2], TABLES[3], review_fob);
+pub(super) static FOBS: Queue = Queue {
+    table: TABLES[2],
+    times: Some(TABLES[3]),
+    operator_of: Some(|state, id| {
+        let fob = fobs::find(state, &hex::decode(id).unwrap_or_default());
+        shares::of_site(state, &fob.unwrap_or_default().site_id)
+    }),
+    fire: review_fob,
+};
 /// By door: its whole list is in doubt.
-pub(super) static DOORS: Queue = queue(TABLES[4], TABLES[5], |scope, id| {
-    review_door(scope, &id.into())
-});
+pub(super) static DOORS: Queue = Queue {
+    table: TABLES[4],
+    times: Some(TABLES[5]),
+    operator_of: Some(shares::of_machine),
+    fire: |scope, id| review_door(scope, &id.into()),
+};
 
 pub(super) const TABLES: &[&[u8]] = &[
     b"door-review-member/",
@@ -64,6 +70,7 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
         }
     }
     lock_displaced(scope);
+    doors::closing::conclude(scope);
     for queue in [&MEMBERS, &FOBS, &DOORS] {
         queue.fire_due(scope);
     }

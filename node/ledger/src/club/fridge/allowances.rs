@@ -20,6 +20,7 @@ use crate::core::keys::text;
 use crate::core::money::HOUR_MS;
 use crate::core::scope::{Scope, View};
 use crate::core::{decided, keys, tables};
+use crate::identity::responsibility::shares;
 use crate::identity::{machine_records, sites};
 use crate::money::accounts::{self, spending};
 use crate::vending::catalogue;
@@ -41,6 +42,7 @@ const PAUSE_MS: u64 = 20;
 pub(super) static QUEUE: Queue = Queue {
     table: DEADLINES,
     times: Some(DUE),
+    operator_of: Some(shares::of_machine),
     fire: |scope, id| issue(scope, &id.into()),
 };
 

@@ -14,12 +14,13 @@ use prost::Message;
 use super::period::last_time_ms;
 use crate::StateRead;
 use crate::club::clubs::{self, personal};
+use crate::core::migration::Migration;
 use crate::core::money::DAY_MS;
 use crate::core::personal::{ErasedAt, PersonalTable, VisitText};
 use crate::core::protocol_version;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::tables;
-use crate::identity::machine_records;
+use crate::identity::{machine_places, machine_records};
 use crate::vending::catalogue;
 
 pub(super) use outline::{Outline, outline, prepare_outline};
@@ -38,6 +39,19 @@ pub(super) const PERSONAL: PersonalTable = PersonalTable {
     texts,
     erase,
 };
+
+/// Finds the machines' earlier moves. It also reaches the rows that are added while it runs.
+pub(crate) static PLACES: Migration = Migration {
+    name: "machine-places",
+    table: LOG,
+    visit: |scope, key, value| note_place(scope, &tables::decode(key, value)),
+};
+
+fn note_place(scope: &mut Scope<'_>, row: &BusBody) {
+    if let Some(Event::Machine(MachineChanged { machine: Some(it) })) = &row.event {
+        machine_places::note(scope, it, row.time_ms);
+    }
+}
 
 fn texts(_: &dyn StateRead, key: &[u8], value: &[u8], visit: &mut VisitText<'_>) -> Vec<u8> {
     let mut row: BusBody = tables::decode(key, value);
@@ -94,6 +108,10 @@ fn add(scope: &mut Scope<'_>, event: Option<Event>) {
     };
     scope.put(LAST.to_vec(), &number);
     scope.put(key(number), &row);
+    let is_place = matches!(row.event, Some(Event::Machine(_)));
+    if is_place && scope.has(Change::PastStaysAtSite) && PLACES.is_done(scope) {
+        note_place(scope, &row);
+    }
 }
 
 fn add_change<T>(scope: &mut Scope<'_>, before: Option<&T>, now: &T, kept: impl Fn(&T) -> Event) {

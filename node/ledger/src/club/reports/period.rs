@@ -314,7 +314,8 @@ impl<'s> Period<'s> {
                 && in_group(&invoice.debtor.member_id)
         } else {
             vend_records::find(self.state, &entry.reference).is_ok_and(|vend| {
-                self.has_machine(&vend.machine_id, entry.height) && in_group(&vend.member_id)
+                let height = vend.history.first().map_or(entry.height, |it| it.height);
+                self.has_machine(&vend.machine_id, height) && in_group(&vend.member_id)
             })
         }
     }

@@ -23,6 +23,7 @@ pub(super) const TABLES: &[&[u8]] = &[FREE_MINUTES, b"tool-free-due/", b"tool-fr
 pub(super) static EXPIRIES: Queue = Queue {
     table: TABLES[1],
     times: Some(TABLES[2]),
+    operator_of: None,
     fire: |scope, path| scope.delete(text(FREE_MINUTES, path)),
 };
 const COUNT_LIFE_MS: u64 = 62 * DAY_MS;

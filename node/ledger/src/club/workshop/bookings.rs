@@ -10,6 +10,7 @@ use crate::core::deadlines::Queue;
 use crate::core::money::DAY_MS;
 use crate::core::scope::Scope;
 use crate::identity::club_records;
+use crate::identity::responsibility::shares;
 
 pub(super) const TABLES: &[&[u8]] = &[
     b"booking-due/",
@@ -25,6 +26,14 @@ const CANCELLED_AT_ONCE_MAX: usize = 16;
 pub(super) static DEADLINES: Queue = Queue {
     table: TABLES[0],
     times: Some(TABLES[1]),
+    operator_of: Some(|state, id| {
+        shares::of_site(
+            state,
+            &Tool::find(state, shares::first_part(id))
+                .unwrap_or_default()
+                .site_id,
+        )
+    }),
     fire: release_or_keep,
 };
 
@@ -33,6 +42,7 @@ pub(super) static DEADLINES: Queue = Queue {
 pub(super) static LEAVERS: Queue = Queue {
     table: TABLES[2],
     times: Some(TABLES[3]),
+    operator_of: Some(shares::of_site),
     fire: cancel_some,
 };
 

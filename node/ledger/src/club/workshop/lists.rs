@@ -19,6 +19,7 @@ use crate::core::money::HOUR_MS;
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::identity::machine_records;
+use crate::identity::responsibility::shares;
 
 /// By machine: an [`Issue`].
 const ISSUES: &[u8] = b"tool-list/";
@@ -35,6 +36,7 @@ const PAUSE_MS: u64 = 2;
 pub(super) static QUEUE: Queue = Queue {
     table: TABLES[1],
     times: Some(TABLES[2]),
+    operator_of: Some(shares::of_machine),
     fire: |scope, id| issue(scope, &id.into()),
 };
 

@@ -23,6 +23,7 @@ use crate::core::index::Index;
 use crate::core::keys::text;
 use crate::core::scope::Scope;
 use crate::core::{sweep, tables};
+use crate::identity::responsibility::shares;
 use crate::identity::sites::{self, people};
 use crate::money::accounts;
 
@@ -69,6 +70,7 @@ pub(super) static BY_MEMBER: Index = Index {
 pub(super) static MEMBERS: Queue = Queue {
     table: TABLES[1],
     times: Some(TABLES[2]),
+    operator_of: Some(shares::of_member),
     fire: |scope, id| review_member(scope, &id.into()),
 };
 
@@ -76,6 +78,7 @@ pub(super) static MEMBERS: Queue = Queue {
 pub(super) static PASSES: Queue = Queue {
     table: TABLES[3],
     times: Some(TABLES[4]),
+    operator_of: Some(shares::of_site),
     fire: |scope, path| {
         let (site_id, id) = path.split_once('/').expect("a pass's key has two parts");
         let tools = tools_at(scope, &site_id.into());
@@ -87,6 +90,7 @@ pub(super) static PASSES: Queue = Queue {
 pub(super) static SITES: Queue = Queue {
     table: TABLES[5],
     times: Some(TABLES[6]),
+    operator_of: Some(shares::of_site),
     fire: |scope, id| review_site(scope, &id.into()),
 };
 

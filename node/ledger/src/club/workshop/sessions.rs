@@ -22,6 +22,7 @@ use crate::core::refuse::precond;
 use crate::core::scope::{Scope, View};
 use crate::core::signatures::holds;
 use crate::core::tables;
+use crate::identity::responsibility::shares;
 use crate::identity::sites::people;
 use crate::identity::{club_records, machine_records};
 use crate::money::accounts::{self, spending};
@@ -50,6 +51,7 @@ const REPORTED_MS_MAX: u64 = 120 * DAY_MS;
 pub(super) static CLAIM_EXPIRIES: Queue = Queue {
     table: TABLES[3],
     times: Some(TABLES[4]),
+    operator_of: None,
     fire: |scope, path| scope.delete(text(CLAIMS, path)),
 };
 
@@ -57,6 +59,7 @@ pub(super) static CLAIM_EXPIRIES: Queue = Queue {
 pub(super) static EXPIRIES: Queue = Queue {
     table: TABLES[1],
     times: Some(TABLES[2]),
+    operator_of: Some(shares::of_site),
     fire: |scope, path| {
         if let Some(session) = ToolSession::find(scope, path) {
             forget(scope, session);

@@ -10,6 +10,7 @@ use crate::core::money::DAY_MS;
 use crate::core::scope::Scope;
 use crate::core::{sweep, tables};
 use crate::identity::club_records;
+use crate::identity::responsibility::shares;
 use crate::identity::sites::rights;
 
 pub(super) const TABLES: &[&[u8]] = &[
@@ -25,6 +26,7 @@ const REMINDER_MS: u64 = 14 * DAY_MS;
 pub(super) static LAPSES: Queue = Queue {
     table: TABLES[0],
     times: Some(TABLES[1]),
+    operator_of: Some(operator_of),
     fire: remind_or_lapse,
 };
 
@@ -32,8 +34,14 @@ pub(super) static LAPSES: Queue = Queue {
 pub(super) static REVIEWS: Queue = Queue {
     table: TABLES[2],
     times: Some(TABLES[3]),
+    operator_of: Some(operator_of),
     fire: review,
 };
+
+fn operator_of(state: &dyn StateRead, path: &str) -> MemberId {
+    let training = Training::find(state, shares::first_part(path));
+    shares::of_site(state, &training.unwrap_or_default().site_id)
+}
 
 pub(super) fn staff(state: &dyn StateRead, training_id: &str) -> Vec<Qualification> {
     STAFF.rows(state, training_id)

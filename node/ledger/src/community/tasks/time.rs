@@ -9,6 +9,7 @@ use crate::community::tasks::{self, keys, lists, rounds};
 use crate::core::deadlines::Queue;
 use crate::core::money::DAY_MS;
 use crate::core::scope::Scope;
+use crate::identity::responsibility::shares;
 use crate::jobs::email;
 
 /// In the trash, and then known as gone.
@@ -20,6 +21,13 @@ const REMINDING_HOUR: u32 = 9;
 pub(super) static DUE: Queue = Queue {
     table: keys::DUE,
     times: Some(keys::DUE_TIMES),
+    operator_of: Some(|state, id| {
+        let list = super::lists::find(state, shares::first_part(id)).unwrap_or_default();
+        match list.site_id.as_str() {
+            "" => shares::of_member(state, &list.owner_id),
+            site_id => shares::of_site(state, site_id),
+        }
+    }),
     fire,
 };
 

@@ -36,7 +36,7 @@ pub(super) fn check(view: &View<'_>, owner: &SiteOwner) -> Result<(), Refusal> {
         &owner.operator_id,
         &people::operator(),
     );
-    people::require_fit(state, &row)?;
+    people::require_fit(view, &row)?;
     require_contracts_kept(view, owner)
 }
 

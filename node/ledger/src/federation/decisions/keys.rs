@@ -22,6 +22,7 @@ pub(super) fn overruled(part: i32, operator_id: &MemberId) -> Vec<u8> {
 pub(crate) static DUE: Queue = Queue {
     table: DUE_TIMES,
     times: Some(TIMES),
+    operator_of: None,
     fire: |_, _| {},
 };
 

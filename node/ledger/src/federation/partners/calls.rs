@@ -10,10 +10,12 @@ use crate::core::deadlines::Queue;
 use crate::core::keys::text;
 use crate::core::scope::Scope;
 use crate::core::tables;
+use crate::identity::responsibility::shares;
 
 pub(super) static DEADLINES: Queue = Queue {
     table: keys::CALL_DEADLINES,
     times: Some(keys::CALL_TIMES),
+    operator_of: Some(shares::of_member),
     fire: |scope, id| {
         let call: PartnerCall =
             tables::read(scope, &text(keys::CALLS, id)).expect("a call that waits is kept");

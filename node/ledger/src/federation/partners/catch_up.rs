@@ -15,6 +15,7 @@ use dctrl_proto::v1::{
 use prost::Message;
 
 pub(super) use history::{Direction, remember};
+pub(crate) use history::{OLD_HISTORY, SIZES as HISTORY_SIZES};
 pub use lost_messages::partner_claims;
 pub(super) use lost_messages::{forget_claim, set_off};
 
@@ -23,7 +24,7 @@ use super::{guests, messages, money};
 use crate::StateRead;
 use crate::core::keys::text;
 use crate::core::money::DAY_MS;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
 use crate::core::tables;
 
 /// By partner.
@@ -63,6 +64,9 @@ struct Progress {
     their_roster: Vec<u8>,
     #[prost(uint64, tag = "8")]
     their_time_ns: u64,
+    /// The partner no longer had all that the last recovery has lost.
+    #[prost(bool, tag = "9")]
+    has_gap: bool,
 }
 
 impl Progress {
@@ -95,7 +99,8 @@ impl Progress {
 /// Whether a partner is known to keep what this side would need after a restore.
 #[must_use]
 pub fn can_catch_up(state: &dyn StateRead, partner: &Partner) -> bool {
-    Progress::of(state, partner).keeps_history
+    let progress = Progress::of(state, partner);
+    progress.keeps_history && !progress.has_gap
 }
 
 /// While this side catches up, it sends no money and makes no statement.
@@ -111,6 +116,7 @@ pub(crate) fn recovered(scope: &mut Scope<'_>, recovery: &Recovery) {
         }
         if progress.ours.is_none() {
             (progress.written_before, progress.lost_days) = (partner.written, 0);
+            progress.has_gap = false;
             lost_messages::begin(scope, &partner);
         }
         progress.lost_days = progress
@@ -222,6 +228,10 @@ fn take_page(
                 lost_messages::reported(scope, partner, it)
             }
             (Direction::Written, Some(Kind::Offer(_))) => continue,
+            (_, None) if scope.has(Change::PartnerHistoryEnds) => {
+                progress.has_gap = true;
+                continue;
+            }
             _ => false,
         };
         if is_fit {

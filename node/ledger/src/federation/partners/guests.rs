@@ -20,6 +20,7 @@ use crate::core::refuse::{denied, ensure};
 use crate::core::scope::Scope;
 use crate::core::{former_keys, ids, public_key, tables};
 use crate::identity::invitations::{self, issue};
+use crate::identity::responsibility::shares;
 use crate::identity::sites::{self, people};
 use crate::identity::{foreign_members, members};
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
@@ -33,6 +34,7 @@ const AGAIN_MS: u64 = 10_000;
 pub(super) static RESTS: Queue = Queue {
     table: keys::RESTS,
     times: Some(keys::REST_TIMES),
+    operator_of: Some(shares::of_member),
     fire: |scope, member_id| {
         let guest = foreign_members::guest(scope, &member_id.into()).expect("a guest stays");
         change(scope, &guest.partner_id.clone(), |scope, partner| {

@@ -5,9 +5,9 @@ use dctrl_proto::v1::{MemberId, Partner, Refusal, Sats};
 use super::{guests, visits};
 use crate::StateRead;
 use crate::core::keys::text;
-use crate::core::money::HOUR_MS;
+use crate::core::money::{DAY_MS, HOUR_MS};
 use crate::core::refuse::{ensure, exhausted};
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::spent::Cap;
 use crate::core::tables;
 use crate::identity::members::{self, limits::PerDay};
@@ -25,6 +25,11 @@ const MESSAGES: Cap = Cap {
     before: 0,
     sats_max: Sats(20_000),
 };
+/// Once this side has ended the contract, only guests' money and statements are left to exchange.
+const MESSAGES_AFTER_END: Cap = Cap {
+    period_ms: 30 * DAY_MS,
+    ..MESSAGES
+};
 /// A guest keeps their place at a partner for ever, so one operator gets only half of them.
 const VISITORS_MAX: u32 = guests::GUESTS_MAX / 2;
 /// Each visit puts messages into a queue that all members share.
@@ -35,20 +40,29 @@ pub(crate) fn charged_to(state: &dyn StateRead, member_id: &MemberId) -> Option<
     foreign_members::guest(state, member_id).map(|guest| guest.partner_id.into())
 }
 
-/// Refuses a delivery once the partner has used up this hour. Its nodes try again by themselves.
+/// The limit on a partner's messages, and the key of its counter.
+fn cap(view: &View<'_>, partner: &Partner) -> (Cap, Vec<u8>) {
+    match view.has(Change::PartnerHistoryEnds) && !partner.ended_by.is_empty() {
+        true => (
+            MESSAGES_AFTER_END,
+            text(DELIVERED, &format!("{}/ended", partner.id)),
+        ),
+        false => (MESSAGES, text(DELIVERED, &partner.id)),
+    }
+}
+
+/// Refuses a delivery once the partner has used up its limit. Its nodes try again by themselves.
 pub(super) fn require_delivery(view: &View<'_>, partner: &Partner) -> Result<(), Refusal> {
-    let has_room = MESSAGES.allows(
-        view.state,
-        &text(DELIVERED, &partner.id),
-        view.time_ms,
-        Sats(1),
-    );
-    ensure(has_room, || exhausted(reason!("partner.busy")))
+    let (cap, key) = cap(view, partner);
+    ensure(cap.allows(view.state, &key, view.time_ms, Sats(1)), || {
+        exhausted(reason!("partner.busy"))
+    })
 }
 
 /// Counts a delivery's messages. One without any counts as one.
 pub(super) fn count_delivery(scope: &mut Scope<'_>, partner: &Partner, messages: u64) {
-    MESSAGES.add(scope, text(DELIVERED, &partner.id), Sats(messages.max(1)));
+    let (cap, key) = cap(&scope.view(), partner);
+    cap.add(scope, key, Sats(messages.max(1)));
 }
 
 fn visits_of(member_id: &MemberId) -> PerDay {

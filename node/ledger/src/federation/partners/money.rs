@@ -32,6 +32,7 @@ const HELD: &str = "liability:partner-held:";
 pub(super) static MONTHS: Queue = Queue {
     table: keys::MONTHS,
     times: Some(keys::MONTH_TIMES),
+    operator_of: None,
     fire: |scope, id| {
         change(scope, id, |scope, partner| {
             settle(scope, partner);

@@ -23,6 +23,7 @@ pub(crate) const TABLES: &[&[u8]] = &[DEADLINES, DUE, AGAIN];
 pub(crate) static QUEUE: Queue = Queue {
     table: DEADLINES,
     times: Some(DUE),
+    operator_of: None,
     fire: |scope, id| change(scope, id, resume),
 };
 

@@ -20,6 +20,7 @@ const PROBES: u64 = 3;
 pub(super) static CHECKS: Queue = Queue {
     table: keys::CHECKS,
     times: Some(keys::CHECK_TIMES),
+    operator_of: None,
     fire: |_, _| {},
 };
 

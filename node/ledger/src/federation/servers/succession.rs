@@ -69,7 +69,7 @@ pub(super) fn recovered(scope: &mut Scope<'_>) {
     };
     for site_id in responsibility::tops_of(scope, &former.id) {
         let row = people::with(scope, &site_id, &successor.id, &people::operator());
-        if people::require_fit(scope, &row).is_ok() {
+        if people::require_fit(&scope.view(), &row).is_ok() {
             people::save(scope, row);
         }
     }

@@ -15,7 +15,7 @@ use prost::Message;
 
 use super::quota::DailyQuota;
 use crate::core::keys::text;
-use crate::core::protocol_version::SIDE_CHAIN_LIMITS;
+use crate::core::protocol_version::{SIDE_CHAIN_LIMITS, SILENT_MACHINES};
 use crate::core::refuse::{denied, ensure, invalid, precond, unauth};
 use crate::core::votes::Federation;
 use crate::core::{budget, digest, ids, signatures, tables};
@@ -24,6 +24,8 @@ use crate::{Applied, BlockInput, Overlay, StateRead};
 
 const VOTES: &[u8] = b"vote/";
 const ROWS: &[u8] = b"reading/";
+/// The key behind which the next machine's readings begin, whose turn it is to lose its old ones.
+const TURN: &[u8] = b"turn";
 
 /// What one node has said last of a machine's key.
 #[derive(Clone, Message)]
@@ -212,11 +214,35 @@ fn keep(
     if !said.readings.is_empty() {
         DailyQuota::readings(chain, id).count(state, block.time_ms, said.readings.len());
     }
-    let oldest = row(id, block.time_ms.saturating_sub(KEPT_MS), "");
-    for (key, _) in state.scan(&rows_of(id), Some(&oldest), 2 * said.readings.len()) {
-        state.delete(key);
+    let count = 2 * said.readings.len();
+    forget(state, id, block.time_ms, count);
+    if SILENT_MACHINES.is_in(chain.rules) && count > 0 {
+        forget_in_turn(state, block.time_ms, count);
     }
     (!said.readings.is_empty()).then(|| said.encode_to_vec())
+}
+
+/// Deletes up to `count` of a machine's old readings, and returns whether that was the last of them.
+fn forget(state: &mut Overlay<'_>, id: &MachineId, time_ms: u64, count: usize) -> bool {
+    let oldest = row(id, time_ms.saturating_sub(KEPT_MS), "");
+    let old = state.scan(&rows_of(id), Some(&oldest), count);
+    let is_done = old.len() < count;
+    for (key, _) in old {
+        state.delete(key);
+    }
+    is_done
+}
+
+/// Does that for one machine after another, since some may have gone silent.
+fn forget_in_turn(state: &mut Overlay<'_>, time_ms: u64, count: usize) {
+    let Some((key, _)) = state.scan(ROWS, state.get(TURN).as_deref(), 1).pop() else {
+        return state.delete(TURN.to_vec());
+    };
+    let id = key[ROWS.len()..].split(|byte| *byte == b'/').next();
+    let id = MachineId::from(String::from_utf8_lossy(id.unwrap_or_default()).into_owned());
+    if forget(state, &id, time_ms, count) {
+        state.put(TURN.to_vec(), row(&id, 0, ""));
+    }
 }
 
 /// The votes that a node still has to submit for the side chain to list exactly these machines.

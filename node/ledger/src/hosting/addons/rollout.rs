@@ -17,6 +17,7 @@ pub(super) const TABLES: &[&[u8]] = &[ENDS, END_TIMES];
 pub(super) static TIMEOUT: Queue = Queue {
     table: ENDS,
     times: Some(END_TIMES),
+    operator_of: None,
     fire: give_up,
 };
 

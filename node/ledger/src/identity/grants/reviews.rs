@@ -13,6 +13,7 @@ use crate::core::deadlines::Queue;
 use crate::core::index::Index;
 use crate::core::scope::Scope;
 use crate::core::{sweep, tables};
+use crate::identity::responsibility::shares;
 use crate::identity::{club_records, members, responsibility, sites};
 
 pub(super) const TABLES: &[&[u8]] = &[b"grant-review/", b"grant-review-at/"];
@@ -37,6 +38,10 @@ pub(super) static BY_SUBJECT: Index = Index {
 pub(super) static QUEUE: Queue = Queue {
     table: TABLES[0],
     times: Some(TABLES[1]),
+    operator_of: Some(|state, subject| match subject.split_once('/') {
+        Some(("site", id)) => shares::of_site(state, id),
+        other => shares::of_member(state, other.unwrap_or_default().1),
+    }),
     fire: |scope, subject| {
         let prefix = BY_SUBJECT.prefix(subject);
         let start = prefix.len();

@@ -15,7 +15,7 @@ use crate::core::keys::text;
 use crate::core::refuse::{ensure, exhausted};
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
-use crate::identity::responsibility::is_enforced;
+use crate::identity::responsibility::{for_site, is_enforced};
 
 /// By kind and id: the operator's id.
 const ITEMS: &[u8] = b"quota-item/";
@@ -72,6 +72,14 @@ impl Quota {
         if self.holder(scope, id).is_some_and(|it| it != operator_id) {
             self.release(scope, id);
             self.take(scope, id, operator_id);
+        }
+    }
+
+    /// Counts a counted item for the operator of its site, if that has one.
+    pub(crate) fn follow_site(&self, scope: &mut Scope<'_>, id: &str, site_id: &SiteId) {
+        let operator_id = for_site(scope, site_id);
+        if !operator_id.is_empty() {
+            self.pass_on(scope, id, &operator_id);
         }
     }
 

@@ -9,7 +9,7 @@ use crate::StateRead;
 use crate::core::audit::Findings;
 use crate::core::index::Index;
 use crate::core::refuse::{denied, ensure, exhausted, invalid, precond};
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::core::tables;
 use crate::identity::members::suspension;
 use crate::identity::sites::{self, keys, records};
@@ -136,7 +136,7 @@ pub(crate) fn reduce(
             continue;
         };
         let row = SiteMember { roles, ..before };
-        if require_fit(scope, &row).is_ok()
+        if require_fit(&scope.view(), &row).is_ok()
             && require_keeps_responsible(&scope.view(), &row).is_ok()
         {
             save(scope, row);
@@ -176,13 +176,20 @@ pub(crate) fn make_guest(scope: &mut Scope<'_>, site_id: &SiteId, member_id: &Me
 }
 
 /// Refuses a row that would leave a site without an operator, or a member with too many sites.
-pub(crate) fn require_fit(state: &dyn StateRead, row: &SiteMember) -> Result<(), Refusal> {
+pub(crate) fn require_fit(view: &View<'_>, row: &SiteMember) -> Result<(), Refusal> {
+    let state = view.state;
     let SiteMember {
         site_id, member_id, ..
     } = row;
     let before = find(state, site_id, member_id);
     if before.roles.is_empty() {
-        return ensure(of(state, member_id).len() < SITES_PER_MEMBER_MAX, || {
+        let mut others = BTreeSet::from_iter(of(state, member_id).into_iter().map(|it| it.site_id));
+        if view.has(Change::ReleasesHold) {
+            // A release can give an operator back their role at any of these.
+            others.extend(responsibility::tops_of(state, member_id));
+            others.remove(site_id);
+        }
+        return ensure(others.len() < SITES_PER_MEMBER_MAX, || {
             exhausted(reason!("site.count", max = SITES_PER_MEMBER_MAX))
         });
     }

@@ -27,6 +27,12 @@ const PER_OWNER_MAX: usize = 32;
 pub(super) static UNCLAIMED: Queue = Queue {
     table: DEADLINES,
     times: Some(DUE),
+    operator_of: Some(|state, id| {
+        texts::origin(state, id)
+            .unwrap_or_default()
+            .operator_id
+            .into()
+    }),
     fire: |scope, id| {
         if let Some(key) = texts::text_key(scope, id).filter(|key| is_unclaimed(scope, key)) {
             texts::destroy(scope, &key);
@@ -99,4 +105,16 @@ pub(super) fn release(scope: &mut Scope<'_>, key: &TextKey) {
     let count = count(scope, &counter) - 1;
     scope.put(counter, &count);
     UNCLAIMED.set(scope, &key.id, None);
+}
+
+/// Counts a key for the present operator of its site, if that has one.
+pub(crate) fn recount(scope: &mut Scope<'_>, key: &TextKey) {
+    let operator_id = operator_of(scope, &key.owner());
+    let origin = texts::origin(scope, &key.id);
+    let is_stale = |it: &texts::Origin| it.operator_id != operator_id.as_str();
+    if let Some(mut origin) = origin.filter(|it| !operator_id.is_empty() && is_stale(it)) {
+        release(scope, key);
+        origin.operator_id = take(scope, key).into();
+        scope.put(text(texts::OWNERS, &key.id), &origin);
+    }
 }

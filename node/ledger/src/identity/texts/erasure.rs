@@ -29,6 +29,7 @@ const PAUSE_MS: u64 = HOUR_MS;
 pub(super) static ROUNDS: Queue = Queue {
     table: DEADLINES,
     times: Some(DUE),
+    operator_of: None,
     fire: |scope, _| go_on(scope),
 };
 

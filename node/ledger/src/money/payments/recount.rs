@@ -19,6 +19,7 @@ pub(super) const TABLES: &[&[u8]] = &[RECOUNTS, RECOUNT_TIMES];
 pub(super) static QUEUE: Queue = Queue {
     table: RECOUNTS,
     times: Some(RECOUNT_TIMES),
+    operator_of: None,
     fire: |scope, table| {
         sweep::resume(scope, &QUEUE, table, vec![table.into()], recount);
     },

@@ -11,6 +11,7 @@ use crate::money::payouts::keys;
 pub(super) static QUEUE: Queue = Queue {
     table: keys::PAYOUT_DEADLINES,
     times: None,
+    operator_of: None,
     fire: |scope, id| {
         let payout = tables::must(find(scope, id));
         let detail = "Not approved in time.";

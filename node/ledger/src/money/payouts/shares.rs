@@ -21,8 +21,8 @@ use crate::core::address;
 use crate::core::refuse::invalid;
 use crate::core::scope::{Scope, View};
 use crate::identity::machine_records;
-use crate::money::books;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
+use crate::money::{books, vend_records};
 
 /// The whole of a sale, in thousandths.
 const WHOLE: u64 = 1_000;
@@ -105,7 +105,9 @@ fn cut(shares: &[Share], amount: u64) -> Vec<u64> {
 
 /// Books the shares of a sale.
 pub(crate) fn accrue(scope: &mut Scope<'_>, vend: &Vend, sats: Sats) {
-    let site = machine_records::find(scope, &vend.machine_id).map_or(SiteId::NONE, |one| one.site);
+    let site = vend_records::former_site(&scope.view(), vend).unwrap_or_else(|| {
+        machine_records::find(scope, &vend.machine_id).map_or(SiteId::NONE, |one| one.site)
+    });
     accrue_at(scope, &site, &vend.id, "shares of a sale", sats);
 }
 

@@ -31,6 +31,7 @@ const TEXT: &str = "a vanished payment was made good";
 pub(super) static QUEUE: Queue = Queue {
     table: DEADLINES,
     times: Some(DUE),
+    operator_of: None,
     fire: restore,
 };
 

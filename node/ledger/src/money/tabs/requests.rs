@@ -8,6 +8,7 @@ use crate::core::index::Index;
 use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::members::limits;
+use crate::identity::responsibility::shares;
 use crate::money::tabs::{keys, refunds};
 
 pub(crate) const TABLES: &[&[u8]] = &[b"tab-cancel/", b"tab-cancel-at/"];
@@ -30,6 +31,7 @@ pub(crate) static OPEN_REFUNDS: Index = Index {
 pub(crate) static QUEUE: Queue = Queue {
     table: TABLES[0],
     times: Some(TABLES[1]),
+    operator_of: Some(shares::of_member),
     fire: |scope, id| cancel(scope, &id.into()),
 };
 

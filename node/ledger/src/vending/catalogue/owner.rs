@@ -52,4 +52,5 @@ pub(super) fn claim(scope: &mut Scope<'_>, member_id: &MemberId, product_id: &st
 /// It is everybody's from now on.
 pub(crate) fn release(scope: &mut Scope<'_>, product_id: &str) {
     scope.delete(keys::owner(product_id));
+    super::kept_prices::end(scope, product_id);
 }

@@ -22,6 +22,11 @@ const SHOWN_MS: u64 = 10 * 60_000;
 pub(super) static QUEUE: Queue = Queue {
     table: keys::DEADLINES,
     times: Some(keys::DUE),
+    operator_of: Some(|state, id| {
+        super::invoices::find(state, id)
+            .unwrap_or_default()
+            .operator_id
+    }),
     fire,
 };
 
@@ -30,6 +35,7 @@ pub(super) static QUEUE: Queue = Queue {
 pub(super) static UNPAID_HASHES: Queue = Queue {
     table: keys::UNPAID_HASHES,
     times: None,
+    operator_of: None,
     fire: |scope, id| {
         let key = keys::hash(&hex::decode(id).expect("a hash in hexadecimal"));
         if tables::read::<LightningInvoice>(scope, &key).is_some_and(|it| it.state() != Claimed) {

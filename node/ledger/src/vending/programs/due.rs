@@ -11,6 +11,7 @@ use super::{alerts, exist};
 use crate::core::deadlines::Queue;
 use crate::core::scope::Scope;
 use crate::core::{budget, tables};
+use crate::identity::responsibility::shares;
 use crate::identity::{machine_records, sites};
 use crate::vending::{catalogue, conditions, prices};
 
@@ -34,6 +35,7 @@ const RUN_WORK: u64 = budget::QUEUE_WORK / RUNS_MAX as u64;
 pub(super) static MACHINES: Queue = Queue {
     table: WAITING,
     times: Some(WAITING_TIMES),
+    operator_of: Some(shares::of_machine),
     fire: |scope, machine_id| {
         let runs = run(scope, &machine_id.into());
         scope.charge(RUN_WORK * runs as u64);
@@ -44,6 +46,7 @@ pub(super) static MACHINES: Queue = Queue {
 pub(super) static NEXT_BLOCK: Queue = Queue {
     table: MORE,
     times: Some(MORE_TIMES),
+    operator_of: None,
     fire: |_, _| {},
 };
 

@@ -12,12 +12,19 @@ use super::{
 use crate::core::deadlines::Queue;
 use crate::core::scope::Scope;
 use crate::core::{money, tables};
+use crate::identity::responsibility::shares;
 use crate::money::{payments, vend_records};
 use crate::vending::vends::keys;
 
 pub(super) static QUEUE: Queue = Queue {
     table: keys::DEADLINES,
     times: Some(keys::DUE),
+    operator_of: Some(|state, id| {
+        shares::of_machine(
+            state,
+            &vend_records::find(state, id).unwrap_or_default().machine_id,
+        )
+    }),
     fire: |scope, vend_id| {
         let mut vend = tables::must(vend_records::find(scope, vend_id));
         fire(scope, &mut vend);

@@ -12,7 +12,7 @@ use crate::core::audience::{Reader, Whose};
 use crate::core::cache::Cached;
 use crate::core::page::{Page, bad_cursor, between, cursor_between, filtered, from_id, page_rows};
 use crate::core::tables;
-use crate::identity::{sites, visibility};
+use crate::identity::{machine_places, sites, visibility};
 use crate::money::vend_records;
 use crate::vending::vends::recent::RecentVends;
 use crate::vending::vends::{keys, records};
@@ -106,7 +106,7 @@ fn first_page(
     let tended = match reader {
         Reader::Staff(_) => {
             let site_ids = sites::query::permitting(state, member_id, Permission::Read);
-            sites::query::machine_ids(state, &site_ids)
+            machine_places::machines_ever_at(state, &site_ids)
         }
         _ => BTreeSet::new(),
     };

@@ -15,6 +15,7 @@ use crate::core::keys::text;
 use crate::core::refuse::exhausted;
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
+use crate::identity::responsibility::shares;
 use crate::money::vend_records;
 use crate::vending::catalogue::{self, stock};
 
@@ -35,6 +36,7 @@ pub(crate) static FEATURE: Feature = Feature {
 static GONE: Queue = Queue {
     table: b"slot-gone/",
     times: Some(b"slot-gone-due/"),
+    operator_of: Some(shares::of_machine),
     fire: clear_slot,
 };
 

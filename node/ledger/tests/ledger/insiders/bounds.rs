@@ -2,7 +2,8 @@
 
 use dctrl_ledger::StateRead;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{LightningNode, Standing};
+use dctrl_proto::v1::product::Price;
+use dctrl_proto::v1::{LightningNode, Product, Slot, Standing};
 use prost::Message;
 
 use super::*;
@@ -20,14 +21,14 @@ impl Federation {
         refusal.unwrap_or_default().rule
     }
 
-    fn counted(&self, things: &str, operator_id: &str) -> u64 {
+    pub(super) fn counted(&self, things: &str, operator_id: &str) -> u64 {
         let row = self
             .state
             .get(format!("quota-count/{things}/{operator_id}").as_bytes());
         u64::decode(&*row.unwrap_or_default()).unwrap()
     }
 
-    fn fit_door(&mut self, by: u8, site: &str) {
+    pub(super) fn fit_door(&mut self, by: u8, site: &str) {
         self.does(by, "machine.set", machine(site, by + 100, site));
         self.does(
             by,
@@ -50,7 +51,7 @@ impl Federation {
     }
 }
 
-fn site(id: &str, parent: &str) -> Value {
+pub(super) fn site(id: &str, parent: &str) -> Value {
     json!({"site": {"id": id, "name": "Site", "parent": parent}})
 }
 
@@ -152,7 +153,6 @@ fn what_others_send_to_a_site_neither_blocks_its_removal_nor_goes_to_a_namesake(
             .admits(MALLORY, "site.remove", &json!({"site_id": "south"}))
             .unwrap_err();
         assert!(own.message.contains("asset saw"));
-        assert_eq!(own.message.contains("goods"), name == "stock.send");
     }
 }
 
@@ -233,8 +233,7 @@ fn quotas_follow_a_site_to_its_new_operator() {
     };
     assert_eq!(["mallory", "otto"].map(|id| counts(&all, id)), [9, 0]);
     all.hand_over("south");
-    assert_eq!(["mallory", "otto"].map(|id| counts(&all, id)), [1, 8]);
-    assert_eq!(all.counted("running and closed side chains", "mallory"), 1);
+    assert_eq!(["mallory", "otto"].map(|id| counts(&all, id)), [0, 9]);
 }
 
 #[test]
@@ -339,4 +338,58 @@ fn more_sites_give_an_operator_only_so_much_room_for_files() {
     ] {
         assert_eq!(all.says(by, "file.put", &file(id, 0)), rule);
     }
+}
+
+#[test]
+fn goods_that_were_sent_from_a_place_do_not_keep_the_site_that_is_made_there() {
+    let mut all = federation();
+    all.does(
+        MALLORY,
+        "machine.set",
+        machine("m1", crate::common::MACHINE, "cellar"),
+    );
+    let goods = json!({"machine_id": "m1", "slot": "A1", "units": 1, "to_site_id": "south"});
+    all.does(MALLORY, "stock.send", goods);
+    all.does(
+        MALLORY,
+        "machine.set",
+        machine("m1", crate::common::MACHINE, "street"),
+    );
+    all.overrule(json!({"site": {"site_id": "cellar", "operator_id": "otto"}}));
+    all.does(OTTO, "site.remove", json!({"site_id": "cellar"}));
+}
+
+#[test]
+fn a_club_changes_the_price_of_a_shared_product_and_the_others_keep_theirs() {
+    let mut all = federation();
+    let slot =
+        |id, name| json!({"machine_id": id, "slot": name, "product_id": "mate", "capacity": 5});
+    let mate = |name: &str, sats: u64, version: u64| json!({"product": {"id": "mate", "name": name, "price": {"price_sats": sats}}, "expected_version": version});
+    let price = |all: &Federation, id: &str, name: &str| {
+        let row = |key: String| all.state.get(key.as_bytes()).unwrap();
+        let slot = Slot::decode(&*row(format!("slot/{id}/{name}"))).unwrap();
+        match slot
+            .offers(&Product::decode(&*row("product/mate".into())).unwrap())
+            .price
+        {
+            Some(Price::PriceSats(sats)) => serde_json::to_value(sats).unwrap().as_u64().unwrap(),
+            other => panic!("{other:?}"),
+        }
+    };
+    let prices = |all: &Federation| [price(all, "m1", "A1"), price(all, "m2", "A1")];
+    all.does(OPERATOR, "slot.set", slot("m2", "A1"));
+    all.does(OPERATOR, "product.set", mate("Mate", 1, 1));
+    assert_eq!(prices(&all), [1_500, 1]);
+    all.does(MALLORY, "slot.set", slot("m1", "B1"));
+    assert_eq!(price(&all, "m1", "B1"), 1_500);
+    for (by, name) in [(OTTO, "Mate"), (MALLORY, "Mud")] {
+        assert_eq!(
+            all.says(by, "product.set", &mate(name, 9, 2)),
+            "site.permission"
+        );
+    }
+    all.does(MALLORY, "product.set", mate("Mate", 2_000, 2));
+    assert_eq!(prices(&all), [2_000, 1]);
+    all.overrule(json!({"product": mate("Mate", 700, 3)}));
+    assert_eq!(prices(&all), [700, 700]);
 }

@@ -1,5 +1,9 @@
 //! What is limited is limited by operator, and removing frees it.
 
+use dctrl_ledger::StateRead;
+use dctrl_proto::protocol_version::OLDEST;
+use prost::Message;
+
 use super::*;
 use crate::sites::machine;
 
@@ -75,4 +79,48 @@ fn routes_and_allowed_addresses_are_counted_by_operator() {
         [MALLORY, OPERATOR].map(|by| all.says(by, "payout.allow", &last)),
         ["payout.allow_list", ""]
     );
+}
+
+#[test]
+fn routes_closed_side_chains_and_text_keys_go_with_a_site_that_is_handed_over() {
+    for version in [OLDEST, NEWEST] {
+        let mut all = founded(|genesis| genesis.rules = version);
+        all.announce();
+        all.does(MALLORY, "club.set", club("south", 0));
+        all.does(
+            MALLORY,
+            "route.set",
+            json!({"id": "r", "machine_ids": ["m1"]}),
+        );
+        all.does(
+            MALLORY,
+            "chains.create",
+            json!({"name": "c", "site_id": "south", "port_offset": 6}),
+        );
+        all.does(MALLORY, "chains.close", json!({"name": "c"}));
+        let owner = json!({"kind": "AtSite", "site_id": "south", "member_id": "pupa"});
+        let wraps = &crate::clubs::sealed(&[0])["wraps"];
+        all.does(
+            NODES[0],
+            "text_key.add",
+            json!({"owner": owner, "check": "01".repeat(32), "wraps": wraps}),
+        );
+        all.overrule(json!({"site": {"site_id": "south", "operator_id": "otto"}}));
+        if version == OLDEST {
+            all.upgrade_to(NEWEST);
+        }
+        all.wait(1);
+        let counts = |id: &str| {
+            let keys = all
+                .state
+                .get(format!("text-key-count/node-0/{id}").as_bytes());
+            let keys = u64::decode(&*keys.unwrap_or_default()).unwrap();
+            [
+                all.counted("routes", id),
+                all.counted("running and closed side chains", id),
+                keys,
+            ]
+        };
+        assert_eq!(["mallory", "otto"].map(counts), [[0; 3], [1; 3]]);
+    }
 }

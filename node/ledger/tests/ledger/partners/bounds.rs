@@ -2,7 +2,7 @@
 
 use dctrl_ledger::StateRead;
 use dctrl_proto::proof::{LEAF, SALT_BYTES, commitment, hash};
-use dctrl_proto::v1::{Dispatch, PartnerLetter, RowProof, Spent};
+use dctrl_proto::v1::{Dispatch, PartnerLetter, RowProof, Spent, Verdict};
 use prost::Message;
 
 use super::*;
@@ -257,4 +257,68 @@ fn a_thousand_members_of_one_operator_visit_a_partner() {
         [BOB, OTTO].map(|by| pair.south.says(by, "visit.begin", &visit)),
         ["visit.quota", ""]
     );
+}
+
+#[test]
+fn a_closed_site_refuses_a_guests_fob_before_her_role_is_gone() {
+    let mut south = crowded(96).south;
+    add_sites(&mut south, OPERATOR, 0..15);
+    south.catch_up();
+    south.does(
+        OPERATOR,
+        "machine.set",
+        crate::sites::machine("gate", 100, "s0"),
+    );
+    let gate =
+        json!({"machine_id": "gate", "name": "Gate", "offline_hours": 72, "roles": ["member"]});
+    south.does(OPERATOR, "door.set", gate);
+    assert_eq!(
+        crate::fobs::give(&mut south, OPERATOR, "s0", "north-g95", 1),
+        ""
+    );
+    let knock = crate::clubs::merged(
+        crate::fobs::id(1),
+        json!({"machine_id": "gate", "nonce": 5}),
+    );
+    // The answer to her fob, and whether the last list has it.
+    let lets_in = |all: &mut Federation| {
+        all.does(100, "door.knock", knock.clone());
+        let events = || all.emitted.iter().rev().filter_map(|it| it.event.as_ref());
+        let opens = events().find_map(|it| match it {
+            Event::Door(order) => Some(order.verdict() == Verdict::Open),
+            _ => None,
+        });
+        let lists = events().find_map(|it| match it {
+            Event::DoorList(list) => Some(!list.fobs.is_empty()),
+            _ => None,
+        });
+        [opens.unwrap(), lists.unwrap()]
+    };
+    south.wait(2_000);
+    assert_eq!(lets_in(&mut south), [true; 2]);
+    let closures =
+        Vec::from_iter((0..15).map(|number| {
+            south.written(OPERATOR, "partner.open", &open(&format!("s{number}"), true))
+        }));
+    south.block(&closures);
+    assert_eq!(lets_in(&mut south), [false; 2]);
+    assert!(south.state.get(b"site-role/s0/north-g95").is_some());
+    south.catch_up();
+    south.wait(2_000);
+    assert_eq!(south.state.scan(b"door-closing/", None, 1), []);
+}
+
+#[test]
+fn a_former_partner_can_send_only_so_many_messages_a_month() {
+    let mut pair = Pair::new(0);
+    pair.south
+        .does(OPERATOR, "partner.end", json!({"partner_id": "north"}));
+    for count in [48; 416].into_iter().chain([32]) {
+        assert_eq!(pair.deliver_empty_messages(count), "");
+    }
+    let rules = [3_600_000, 30 * DAY_MS].map(|ms| {
+        pair.south.wait(ms);
+        pair.deliver_empty_messages(1)
+    });
+    assert_eq!(rules, ["partner.busy", ""]);
 }

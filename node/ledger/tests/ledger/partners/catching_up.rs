@@ -123,3 +123,30 @@ fn an_older_card_counts_only_if_it_names_the_same_sole_voter() {
         [true, false, true]
     );
 }
+
+#[test]
+fn only_the_newest_messages_are_kept_and_a_partner_that_needs_older_ones_learns_of_it() {
+    let mut pair = Pair::visiting();
+    let kept = |all: &Federation| all.state.scan(b"partner-history/", None, 100).len();
+    let before = kept(&pair.south);
+    // The first field is the count, here that of a full history.
+    let full = |direction: u8| {
+        let key = [&b"partner-history-size/north/"[..], &[direction]].concat();
+        (key, Some(200_000_u64.encode_to_vec()))
+    };
+    pair.south.state.apply(&[0, 1].map(full).into());
+    pair.south.is_audited = false;
+    for _ in 0..12 {
+        pair.begin(json!({"partner_id": "south", "purse_sats": 3_000, "day_sats": 5_000}));
+        pair.north
+            .makes(GUEST, "visit.end", json!({"partner_id": "south"}));
+        pair.talk();
+    }
+    assert_eq!(kept(&pair.south), before);
+    pair.north = Pair::visiting().north;
+    go_on_alone(&mut pair.north, "north", &mut pair.south);
+    let can_catch_up = |all: &Federation| query::can_catch_up(&all.state, &partner(all));
+    assert!(can_catch_up(&pair.north));
+    exchange(&mut pair.north, &mut pair.south);
+    assert!(!can_catch_up(&pair.north));
+}

@@ -138,3 +138,39 @@ fn a_block_is_read_only_up_to_its_size_limit() {
         assert_eq!(changes.keys().any(|key| key.starts_with(b"vote/")), is_read);
     }
 }
+
+#[test]
+fn the_readings_of_a_silent_machine_expire_too() {
+    let (all, mut chain) = founded();
+    let kept = [3, 4].map(|version| {
+        chain.rules = version;
+        let mut state = MemoryState::default();
+        for (node, id) in [0, 1]
+            .into_iter()
+            .flat_map(|node| [(node, "m1"), (node, "m2")])
+        {
+            let vote = SideMachine {
+                machine_id: id.into(),
+                key: Key::new(MACHINE).public(),
+            };
+            let action = all.sign(NODES[node], body(&chain.id, VOTE, START_MS, &vote));
+            assert!(stores(&chain, &mut state, START_MS, &action, b"vote/"));
+        }
+        for (id, day) in [("m2", 0), ("m2", 80), ("m1", 91), ("m1", 92), ("m1", 93)] {
+            let time_ms = START_MS + day * DAY_MS;
+            let reading = SideReading {
+                sensor: "cold".into(),
+                time_ms,
+                ..SideReading::default()
+            };
+            let readings = Readings {
+                machine_id: id.into(),
+                readings: vec![reading],
+            };
+            let action = all.sign(MACHINE, body(&chain.id, READINGS, time_ms, &readings));
+            assert!(stores(&chain, &mut state, time_ms, &action, b"reading/"));
+        }
+        side::readings(&state, &"m2".into(), 0, 9).len()
+    });
+    assert_eq!(kept, [2, 1]);
+}

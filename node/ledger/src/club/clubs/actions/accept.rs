@@ -24,7 +24,7 @@ pub(crate) enum Plan {
 fn roles(view: &View<'_>, offer: &Offer) -> Result<Plan, Refusal> {
     let mut row = people::find(view.state, &offer.site_id, &offer.member_id);
     row.roles.clone_from(&offer.roles);
-    people::require_fit(view.state, &row)?;
+    people::require_fit(view, &row)?;
     Ok(Plan::Roles(row))
 }
 

@@ -146,14 +146,15 @@ pub(in crate::club::clubs) fn begin(
 
 /// What a new member is at the club's site.
 pub(in crate::club::clubs) fn at_site(
-    state: &dyn StateRead,
+    view: &View<'_>,
     site_id: &SiteId,
     id: &MemberId,
 ) -> Result<SiteMember, Refusal> {
+    let state = view.state;
     let mut row = people::with(state, site_id, id, &["member".to_owned()]);
     row.roles.retain(|role| role != "guest");
     row.home |= people::home(state, id).is_empty();
-    people::require_fit(state, &row)?;
+    people::require_fit(view, &row)?;
     Ok(row)
 }
 
@@ -253,7 +254,7 @@ fn plan_membership(
     let mut at_site = None;
     if !membership.standing().runs() {
         begin(set, club.clocks().day(view.time_ms), &mut membership)?;
-        at_site = Some(self::at_site(state, &set.site_id, id)?);
+        at_site = Some(self::at_site(view, &set.site_id, id)?);
     }
     membership.terms.clone_from(&set.terms);
     let was_added = membership

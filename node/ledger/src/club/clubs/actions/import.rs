@@ -177,7 +177,7 @@ impl Action for MembershipImport {
         } else {
             membership(view, self, &set).map(|(it, displaced)| (Some(it), displaced))?
         };
-        let mut at_site = enrol::at_site(state, &set.site_id, &set.member_id)?;
+        let mut at_site = enrol::at_site(view, &set.site_id, &set.member_id)?;
         if is_guest || self.standing().has_ended() {
             at_site.roles = vec!["guest".to_owned()];
         }

@@ -21,6 +21,9 @@ impl Action for DoorKnock {
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         caller.require_own(&self.machine_id)?;
         let at = doors::entrance(view.state, &self.machine_id)?;
+        if doors::closing::shuts_out(view, &self.fob_id, &at.machine.site) {
+            return Ok(Verdict::NoRole);
+        }
         Ok(at.verdict(
             view.state,
             at.for_fob(view.state, &self.fob_id),

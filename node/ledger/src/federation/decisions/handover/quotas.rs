@@ -4,7 +4,8 @@ use dctrl_proto::v1::{MemberId, SiteId, SiteOwner};
 
 use crate::club::{doors, fobs, workshop};
 use crate::community::storage_boxes;
-use crate::core::scope::Scope;
+use crate::core::scope::{Change, Scope};
+use crate::federation::decisions::recount;
 use crate::federation::side_chains;
 use crate::hosting::{addons, api_keys, webhooks};
 use crate::identity::sites::{self, people};
@@ -18,6 +19,9 @@ pub(super) fn pass_on(scope: &mut Scope<'_>, owner: &SiteOwner) {
         if sites::is_within(scope, &chain.site_id, &owner.site_id) {
             side_chains::RUNNING.pass_on(scope, &chain.name, &owner.operator_id);
         }
+    }
+    if scope.has(Change::NoHoldOnOthers) {
+        recount::begin(scope);
     }
 }
 

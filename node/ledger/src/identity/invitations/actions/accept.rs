@@ -158,7 +158,7 @@ impl Action for InvitationAccept {
         if !invitation.site_id.is_empty() {
             let mut row = people::with(state, &invitation.site_id, id, &invitation.roles);
             row.home |= !is_visit && people::home(state, id).is_empty();
-            people::require_fit(state, &row)?;
+            people::require_fit(view, &row)?;
             at_site = Some(row);
         }
         Ok(Some(Joined {

@@ -48,7 +48,7 @@ impl Action for MemberLeave {
         let mut rows = people::of(view.state, id);
         for row in &mut rows {
             row.roles.clear();
-            people::require_fit(view.state, row)?;
+            people::require_fit(view, row)?;
         }
         Ok(rows)
     }

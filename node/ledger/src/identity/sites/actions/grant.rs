@@ -36,7 +36,7 @@ impl Action for SiteGrant {
         let member = members::require(view.state, &self.member_id)?;
         let mut row = people::find(view.state, &self.site_id, &self.member_id);
         let before = std::mem::replace(&mut row.roles, self.roles.clone());
-        people::require_fit(view.state, &row)?;
+        people::require_fit(view, &row)?;
         if caller.member_id()? != member.id {
             people::require_keeps_responsible(view, &row)?;
         }

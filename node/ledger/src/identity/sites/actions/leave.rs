@@ -26,7 +26,7 @@ impl Action for SiteLeave {
             || precond(reason!("member.tab/debt")),
         )?;
         row.roles.clear();
-        people::require_fit(view.state, &row)?;
+        people::require_fit(view, &row)?;
         Ok(row)
     }
 

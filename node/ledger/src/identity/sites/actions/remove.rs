@@ -8,9 +8,9 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{ensure, precond};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
-use crate::identity::responsibility;
+use crate::core::scope::{Change, Scope, View};
 use crate::identity::sites::{self, keys, people, records, rights};
+use crate::identity::{machine_places, responsibility};
 
 /// The most records that a refusal lists.
 const NAMED_MAX: usize = 10;
@@ -50,6 +50,9 @@ impl Action for SiteRemove {
             people::save(scope, row);
         }
         sites::reserved::before_removal(scope, &site.id);
+        if scope.has(Change::PastStaysAtSite) {
+            machine_places::hand_on(scope, &site.id, &site.parent);
+        }
         scope.delete(keys::site(&site.id));
         sites::QUOTA.release(scope, &site.id);
         responsibility::forget_site(scope, &site.id);
@@ -66,7 +69,7 @@ fn blocking_records(view: &View<'_>, site_id: &SiteId) -> Vec<Reason> {
     let mut all: Vec<_> = view
         .features()
         .flat_map(|it| it.blocks_site_removal)
-        .filter(|it| it.reserves.is_none())
+        .filter(|it| it.reserves.is_none() && !it.until.is_some_and(|change| view.has(change)))
         .collect();
     all.sort_by_key(|blocker| blocker.position);
     all.iter()

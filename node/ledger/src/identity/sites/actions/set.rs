@@ -40,7 +40,7 @@ impl Action for SiteSet {
             caller.require(&[Role::Operator])?;
             sites::QUOTA.require(view, caller.member_id()?)?;
             let row = people::with(state, &site.id, caller.member_id()?, &people::operator());
-            people::require_fit(state, &row)?;
+            people::require_fit(view, &row)?;
             return Ok(Some(row));
         }
         rights::site(state, caller, Self::ACTION, &site.parent)?;

@@ -9,10 +9,11 @@ use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{aborted, denied, ensure, invalid};
 use crate::core::registry::Action;
-use crate::core::scope::{Scope, View};
+use crate::core::scope::{Change, Scope, View};
 use crate::identity::machine_records;
 use crate::identity::sites::{self, rights};
 use crate::money::exchange_rates::costs;
+use crate::vending::catalogue::kept_prices::Sellers;
 use crate::vending::catalogue::{self, keys, owner, records};
 
 /// Validates a product's record without reading the state.
@@ -23,7 +24,7 @@ pub(crate) fn check_product(at: &str, product: &Product) -> Result<(), Refusal> 
 }
 
 impl Action for ProductSet {
-    type Plan = Product;
+    type Plan = (Product, Option<Sellers>);
 
     fn check(&self) -> Result<(), Refusal> {
         let product = self
@@ -33,26 +34,38 @@ impl Action for ProductSet {
         check_product("product", product)
     }
 
-    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Product, Refusal> {
-        let product = next_version(view.state, self)?;
+    fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
+        let (product, mut sellers) = (next_version(view.state, self)?, None);
         if sites::exist(view.state) {
             owner::require(view.state, caller, &product.id)?;
-            require_all_sellers(view.state, caller, &product.id)?;
+            if view.has(Change::NoHoldOnOthers) {
+                sellers = Some(Sellers::require(view, caller, &product)?);
+            } else {
+                require_all_sellers(view.state, caller, &product.id)?;
+            }
         }
-        Ok(product)
+        Ok((product, sellers))
     }
 
-    fn execute(self, product: Product, scope: &mut Scope<'_>, caller: &Caller) -> String {
+    fn execute(
+        self,
+        (product, sellers): Self::Plan,
+        scope: &mut Scope<'_>,
+        caller: &Caller,
+    ) -> String {
         let id = product.id.clone();
         if self.expected_version == 0 {
             owner::claim(scope, &caller.signing_member().id, &id);
+        }
+        if let Some(sellers) = sellers {
+            sellers.part(scope, caller, &product);
         }
         save_product(scope, product);
         id
     }
 }
 
-/// Requires permission at every site that sells the product, because they all share its price.
+/// Requires permission at every site that sells the product, for a change that affects them all.
 pub(crate) fn require_all_sellers(
     state: &dyn StateRead,
     caller: &Caller,

@@ -74,7 +74,8 @@ impl Action for SlotSet {
         })?;
         slot.product_id.clone_from(&self.product_id);
         slot.capacity = self.capacity;
-        slot.price = prices::posted(view.state, &machine.site, product, view.time_ms);
+        slot.price = prices::posted(view.state, &machine.site, product, view.time_ms)
+            .or_else(|| catalogue::kept_prices::at(view, product, &machine.site));
         slot.version += 1;
         Ok(slot)
     }

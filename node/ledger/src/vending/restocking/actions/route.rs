@@ -34,6 +34,15 @@ fn operator(view: &View<'_>, caller: &Caller, set: &RouteSet) -> MemberId {
     responsibility::for_action(view.state, caller, &machine.unwrap_or_default().site)
 }
 
+/// Counts a route for the present operator of its first machine.
+pub(crate) fn recount(scope: &mut Scope<'_>, route: &Route) {
+    if let Some(Ok(machine)) =
+        (route.machine_ids.first()).map(|id| machine_records::find(scope, id))
+    {
+        QUOTA.follow_site(scope, &route.id, &machine.site);
+    }
+}
+
 impl Action for RouteSet {
     type Plan = ();
 

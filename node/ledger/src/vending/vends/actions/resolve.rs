@@ -28,7 +28,15 @@ impl Action for VendResolve {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Vend, Refusal> {
         let vend = vend_records::find(view.state, &self.vend_id)?;
-        rights::machine(view.state, caller, Self::ACTION, &vend.machine_id)?;
+        match vend_records::former_site(view, &vend) {
+            Some(site_id) => rights::require(view.state, caller, Self::ACTION, &site_id)?,
+            None => drop(rights::machine(
+                view.state,
+                caller,
+                Self::ACTION,
+                &vend.machine_id,
+            )?),
+        }
         let ended = matches!(vend.state(), VendState::Dispensed | VendState::Credited);
         ensure(!ended, || {
             let state = vend.state().as_str_name();

@@ -126,3 +126,57 @@ fn a_former_custodian_cannot_switch_off_a_released_members_email() {
     let said = [NODES[0], NODES[3]].map(|node| all.says(node, "mail.choose", &choice));
     assert_eq!(said, ["", "person"]);
 }
+
+#[test]
+fn a_release_ends_the_offers_from_all_sites_of_that_operator() {
+    let mut all = federation();
+    add_site(&mut all, "shed", "");
+    let offers = [(MALLORY, "shed"), (OTTO, "yard")]
+        .map(|(by, site)| all.offers(by, "site.grant", roles(site, "bob", &["staff"])));
+    all.overrule(json!({"release": {"member_id": "bob", "site_id": "south"}}));
+    assert_eq!(
+        offers.map(|it| all.says(BOB, "offer.accept", &it)),
+        ["offer", ""]
+    );
+}
+
+/// Proposes to release Pupa from the room to the hall. Returns the payload that approves it.
+fn release_from_room(all: &mut Federation) -> Value {
+    let kind = json!({"release": {"member_id": "pupa", "site_id": "room", "home_site_id": "hall"}});
+    let decision = json!({"decision": {"kind": kind, "expires_at_ms": all.now_ms + 60_000}});
+    json!({"decision_id": all.makes(OPERATOR, "decision.propose", decision)})
+}
+
+#[test]
+fn a_release_outlasts_the_removal_of_its_site_and_covers_a_club_that_has_no_operator() {
+    let cases = [(false, true), (true, false), (true, true)];
+    let freed = cases.map(|(is_nobodys, is_removed)| {
+        let mut all = federation();
+        add_site(&mut all, "room", "south");
+        if is_nobodys {
+            // Only a federation that was upgraded has such a site.
+            all.is_audited = false;
+            all.state
+                .apply(&[(b"responsible-site/south".to_vec(), Some(Vec::new()))].into());
+        }
+        let approval = release_from_room(&mut all);
+        if is_removed {
+            all.does(MALLORY, "site.remove", json!({"site_id": "room"}));
+        }
+        all.does(OTTO, "decision.approve", approval);
+        sites_of(&all, PUPA) == ["hall"]
+    });
+    assert_eq!(freed, [true; 3]);
+}
+
+#[test]
+fn an_operator_keeps_room_for_the_roles_that_a_release_can_return() {
+    let mut all = federation();
+    let top = |number: u32| json!({"site": {"id": format!("s{number}"), "name": "Site"}});
+    all.does_all(MALLORY, "site.set", (0..255).map(top));
+    all.does(MALLORY, "site.grant", roles("s0", "pupa", &["operator"]));
+    all.does(MALLORY, "site.leave", json!({"site_id": "s0"}));
+    assert_eq!(all.says(MALLORY, "site.set", &top(255)), "site.count");
+    release(&mut all);
+    assert_eq!(sites_of(&all, MALLORY).len(), 256);
+}
