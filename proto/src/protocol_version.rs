@@ -53,6 +53,12 @@ changes! {
     4 GiftsDelayNothing: "Small payments that are not final delay no purchase or refund, and a member can leave with money on their tab."
     4 FormerMembersOweReturns: "Dues that go back after their member was released or has moved are booked as owed to the club."
     4 StandardDayLimit: "A balance has a standard daily limit, unless its site sets another or none."
+    4 SharesByOperator: "When a block or a queue of deadlines is full, each operator still gets a share of it."
+    4 PastStaysAtSite: "What a machine has sold and reported stays with the site at which it stood."
+    4 ReleasesHold: "A release ends all of an operator's offers, outlasts the site that it names, and finds room for the roles that it returns."
+    4 ClosingIsImmediate: "A club that closes to a partner refuses its guests' fobs at once."
+    4 NoHoldOnOthers: "A club changes the price of a shared product for itself, goods in transit do not keep a site, and a handover moves all quotas."
+    4 PartnerHistoryEnds: "Only the newest messages exchanged with a partner are kept, and a former partner can send few."
 }
 
 impl Change {

@@ -90,6 +90,7 @@ static SINCE_VERSION_4: &[&Feature] = &[
     &money::provisional::crowds::FEATURE,
     &money::provisional::withheld::FEATURE,
     &club::dues::former::FEATURE,
+    &federation::bounds::SINCE_VERSION_4,
 ];
 
 static IN_EVERY_VERSION: &[&Feature] = &[
