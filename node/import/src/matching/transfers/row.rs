@@ -329,7 +329,12 @@ impl Booker<'_> {
 
     /// Says what the ledger would refuse.
     fn require_accepted(&self, it: &BankBooking, is_decided: bool) -> Result<(), String> {
-        let Matcher { club, names, now_ms, .. } = self.matcher;
+        let Matcher {
+            club,
+            names,
+            now_ms,
+            ..
+        } = self.matcher;
         if it.booked_on > club.latest_booking_day(*now_ms).to_string() {
             return Err(t!("transfers-its-day-has-not"));
         }

@@ -10,7 +10,8 @@ use dctrl_proto::member_key::{fingerprint, passkey_challenge};
 use dctrl_proto::passkey;
 use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
-    CredentialOrigin, KeyKind, KeyOrigin, Member, MemberId, MemberKey, PasskeyAdd, PasskeySignIn, Refusal,
+    CredentialOrigin, KeyKind, KeyOrigin, Member, MemberId, MemberKey, PasskeyAdd, PasskeySignIn,
+    Refusal,
 };
 use ring::digest::{SHA256, digest};
 use ring::signature::{ECDSA_P256_SHA256_ASN1, RSA_PKCS1_2048_8192_SHA256, UnparsedPublicKey};

@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::protocol_version::Change;
-use dctrl_proto::v1::{Club, Credential, Member, Membership, SiteMember};
+use dctrl_proto::v1::{Club, Credential, Member, MemberId, Membership, SiteMember};
 use prost::Message;
 
 use super::{Fate, RECORDS, rule, waiting};
@@ -47,6 +47,10 @@ pub(super) static QUEUE: Queue = Queue {
     times: Some(TABLES[1]),
     operator_of: Some(|state, subject| match subject.split_once('/') {
         Some(("site", id)) => shares::of_site(state, id),
+        Some(("key", _)) => {
+            let made: Vec<Credential> = BY_SUBJECT.first(state, subject, 1);
+            shares::of_member(state, made.first().map_or("", |it| &it.by_id))
+        }
         other => shares::of_member(state, other.unwrap_or_default().1),
     }),
     fire: |scope, subject| {
@@ -62,8 +66,17 @@ pub(super) static QUEUE: Queue = Queue {
 pub(super) static NEXT_BLOCK: Queue = Queue {
     table: NEXT_BLOCK_TABLES[0],
     times: Some(NEXT_BLOCK_TABLES[1]),
+    operator_of: Some(operator_of),
     fire: |scope, name| settle(scope, name, true),
 };
+
+/// Who is responsible for the credential that is named `KIND/ID`.
+pub(super) fn operator_of(state: &dyn StateRead, name: &str) -> MemberId {
+    match super::find_named(state, name).unwrap_or_default() {
+        it if it.site_id.is_empty() => shares::of_member(state, &it.by_id),
+        it => shares::of_site(state, &it.site_id),
+    }
+}
 
 /// Checks the credential that is named `KIND/ID`.
 pub(super) fn review(scope: &mut Scope<'_>, name: &str) {

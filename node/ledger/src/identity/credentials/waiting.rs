@@ -51,6 +51,7 @@ pub(super) const SOURCE: Source = Source {
 pub(super) static GRACE_ENDS: Queue = Queue {
     table: GRACE_TABLES[0],
     times: Some(GRACE_TABLES[1]),
+    operator_of: Some(super::reviews::operator_of),
     fire: |scope, name| {
         let Some(it) = super::find_named(scope, name) else {
             return;

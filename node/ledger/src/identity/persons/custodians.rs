@@ -14,6 +14,7 @@ use crate::core::keys::text;
 use crate::core::refuse::{aborted, denied, ensure};
 use crate::core::scope::{Scope, View};
 use crate::core::{sweep, tables};
+use crate::identity::responsibility::shares;
 use crate::identity::sites::{self, people};
 use crate::identity::{club_records, nodes, persons, texts};
 
@@ -217,6 +218,7 @@ pub(super) fn take_over(scope: &mut Scope<'_>, mut person: Person, named: &[Data
 pub(crate) static SETTLING: Queue = Queue {
     table: SETTLING_TABLES[0],
     times: Some(SETTLING_TABLES[1]),
+    operator_of: Some(shares::of_site),
     fire: |scope, id| {
         let (site_id, all) = (SiteId::from(id), &MemberId::NONE);
         let prefixes = vec![

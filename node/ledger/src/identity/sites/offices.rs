@@ -18,7 +18,7 @@ pub(crate) static KIND: Kind = Kind {
     end: |scope, it| people::save(scope, reduced(scope, it)),
     may_end: |view, _, it| {
         let row = reduced(view.state, it);
-        people::require_fit(view.state, &row)?;
+        people::require_fit(view, &row)?;
         people::require_keeps_responsible(view, &row)
     },
     is_gone: |state, it| {

@@ -47,6 +47,7 @@ pub(crate) static FEATURE: Feature = Feature {
 static QUEUE: Queue = Queue {
     table: DEADLINES,
     times: Some(DUE),
+    operator_of: None,
     fire: |scope, id| {
         sweep::resume(scope, &QUEUE, id, vec![keys::PAYOUTS_OPEN.to_vec()], review);
     },

@@ -13,6 +13,7 @@ use super::{SHARED_PAYMENTS_MAX, STEP_MARKS_MAX, continue_later, follow, trace};
 use crate::core::deadlines::Queue;
 use crate::core::feature::Feature;
 use crate::core::scope::Scope;
+use crate::identity::responsibility::shares;
 use crate::money::books;
 use crate::money::tabs::prepaid_balance::{self, PrepaidBalance};
 
@@ -30,6 +31,7 @@ pub(crate) static FEATURE: Feature = Feature {
 static QUEUE: Queue = Queue {
     table: DEADLINES,
     times: Some(DUE),
+    operator_of: Some(shares::of_member),
     fire: |scope, member_id| {
         thin_out_some(scope, member_id);
         review(scope, &PrepaidBalance::Tab(member_id.into()).credit());

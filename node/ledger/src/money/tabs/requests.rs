@@ -10,8 +10,8 @@ use crate::core::keys::text;
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::identity::members::limits;
-use crate::money::payouts::stops;
 use crate::identity::responsibility::shares;
+use crate::money::payouts::stops;
 use crate::money::tabs::{keys, refunds};
 
 pub(crate) const TABLES: &[&[u8]] = &[b"tab-cancel/", b"tab-cancel-at/"];
