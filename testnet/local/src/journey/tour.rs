@@ -11,7 +11,7 @@ use super::{
 use crate::{demo::club::Club, story::Story};
 
 /// Each page by its name, the links that lead there from the page before, and some of its words.
-const PAGES: [(&str, &[&str], &str); 40] = [
+const PAGES: [(&str, &[&str], &str); 42] = [
     ("overview", &[], "Income"),
     ("members", &["Members"], "Ben Okafor"),
     ("member", &["Alice Adeyemi"], "Signing in"),
@@ -52,6 +52,12 @@ const PAGES: [(&str, &[&str], &str); 40] = [
     ("server", &["This server"], "Backups"),
     ("settings", &["Settings"], "Paying dues"),
     ("roles", &["People and roles"], "Anna Albers"),
+    ("review", &["Settings", "Review access"], "Nothing waits"),
+    (
+        "custody",
+        &["Settings", "Clubs on this server"],
+        "Kept here",
+    ),
     ("fields", &["Settings", "Member fields"], "Add a field"),
     (
         "documents",
