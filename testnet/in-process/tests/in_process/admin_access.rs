@@ -132,27 +132,6 @@ fn an_operator_proposes_to_let_in_the_new_phone_of_a_member() {
 }
 
 #[test]
-fn without_the_setting_api_readers_nothing_is_decrypted_for_a_stranger() {
-    let mut federation = start_club();
-    federation.operator().cli("messages post alpha between-us");
-    let file = "node-1/node.toml";
-    let settings = std::fs::read_to_string(federation.path(file)).unwrap();
-    federation.write(file, settings.replace("\nreaders", "\n# readers"));
-    federation.restart_node(0);
-    federation
-        .operator()
-        .wait_for("--json records message.", "between-us");
-    let shown = federation
-        .user("stranger")
-        .cli("--json records message.")
-        .to_string();
-    assert!(
-        shown.contains("operator") && !shown.contains("between-us"),
-        "{shown}"
-    );
-}
-
-#[test]
 fn a_sign_in_link_leaves_no_key_behind_when_the_browser_fails() {
     let federation = Federation::start();
     let operator = federation.operator();

@@ -95,7 +95,9 @@ fn a_token_is_no_device_when_it_comes_as_a_cookie() {
         .browser()
         .client()
         .with_header("cookie", &cookies);
-    assert_ne!(client.get("/desk/export?site=alpha").status, 200);
+    let export = |client: Rest| client.get("/desk/export?site=alpha").body;
+    assert!(export(federation.operator().browser().client()).starts_with('{'));
+    assert!(!export(client).starts_with('{'));
 }
 
 #[test]
@@ -143,7 +145,9 @@ fn the_board_reviews_what_a_dismissed_operator_has_made() {
         operator.refusal("credentials end alpha address/carla"),
         "credential"
     );
-    admin.send(&stale).assert_shows("meanwhile");
+    admin
+        .send(&stale)
+        .assert_shows("Somebody else has changed this");
     admin
         .open("/desk/review")
         .submit("Confirm all 2", &[])
@@ -202,7 +206,7 @@ fn a_guardians_address_signs_in_only_until_the_child_is_18() {
     let mut admin = federation.operator().browser();
     admin
         .open("/desk/members/kim")
-        .assert_lacks("/desk/do/invite");
+        .assert_lacks("Invite by email");
     let mut browser = ask(&federation);
     let email = federation
         .mailbox()

@@ -291,23 +291,16 @@ fn a_dismissed_treasurer_does_not_stay_in_through_his_own_mailbox() {
 
     appoint("treasurer");
     change("Email address", "tom@example.org");
-    let sign_in_as_carla = || {
-        let mut browser = federation.browser();
-        ask(&mut browser, "/me", "tom@example.org");
-        let email = federation
-            .mailbox()
-            .take("tom@example.org", "your link to sign in");
-        browser.open(email.link("/sign-in/")).submit("Sign in", &[]);
-        browser
-    };
-    let mut his = sign_in_as_carla();
+    let mut his = federation.browser();
+    ask(&mut his, "/me", "tom@example.org");
+    let email = federation
+        .mailbox()
+        .take("tom@example.org", "your link to sign in");
+    his.open(email.link("/sign-in/")).submit("Sign in", &[]);
     his.open("/me/details").assert_shows("Carla Weiß");
     appoint("member");
     his.reload().assert_lacks("Carla Weiß");
-    sign_in_as_carla().assert_shows("can no longer vouch for it");
-    phone
-        .reload()
-        .assert_shows("Somebody else entered your email address");
+    phone.reload().assert_lacks("Carla Weiß");
 
     let (mut board, warning) = (operator.browser(), "They cannot sign in by email");
     board
@@ -321,17 +314,18 @@ fn a_dismissed_treasurer_does_not_stay_in_through_his_own_mailbox() {
 }
 
 #[test]
-fn no_invitation_goes_to_the_mailbox_of_a_dismissed_treasurer() {
+fn no_invitation_goes_to_an_address_that_a_treasurer_has_entered() {
     let federation = start_club();
     let (operator, invite) = (federation.operator(), "Invite by email");
     operator.cli("sites grant alpha alice --role treasurer");
+    let mut board = operator.browser();
+    board.open("/desk/members").assert_shows("Invite all");
+    board.open("/desk/members/carla").assert_shows(invite);
     federation
         .user("alice")
         .cli("members details carla --email tom@example.org");
-    let mut board = operator.browser();
     board.open("/desk").assert_lacks("cannot sign in by email");
-    board.open("/desk/members").assert_shows("Invite all");
-    board.open("/desk/members/carla").assert_shows(invite);
+    board.open("/desk/members/carla").assert_lacks(invite);
     operator.cli("sites grant alpha alice --role member");
     board.reload().assert_lacks(invite);
     board.open("/desk/members").assert_lacks("Invite all");

@@ -18,6 +18,7 @@ const APP_SECRET: &str = "a-secret-of-the-wiki-that-is-long-enough";
 /// Its SHA-256.
 const APP_DIGEST: &str = "4c33d70b0655c3996813f1cc9d0b059a58481e55355526dac2bdbcdca475bf9f";
 const APP_URL: &str = "https://wiki.example/back";
+const FORM: (&str, &str) = ("content-type", "application/x-www-form-urlencoded");
 
 type Name = &'static str;
 

@@ -55,13 +55,9 @@ fn only_the_person_who_runs_a_server_gets_its_backups_and_invitations() {
         .submit("Back up now", &[])
         .assert_shows("The backup is written and verified.");
     snapshot!("admin_server", without(r"/\S*/backups", &owner));
-    let (name, value) = pass(&federation, "operator");
-    let with_cookie = federation
-        .operator()
-        .rest()
-        .with_header("cookie", &format!("{name}={value}"));
     assert!(
-        with_cookie
+        owner
+            .client()
             .get("/desk/server/backup")
             .body
             .starts_with("dctrl backup 1")

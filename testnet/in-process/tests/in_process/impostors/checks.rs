@@ -6,8 +6,6 @@ use dctrl_stripe_stand_in::ACCOUNT_ID;
 use super::steps::IDAS_IBAN;
 use super::*;
 
-const FORM: (&str, &str) = ("content-type", "application/x-www-form-urlencoded");
-
 impl World<'_> {
     pub(super) fn check(&mut self) {
         self.read_email();
@@ -157,14 +155,20 @@ impl World<'_> {
 
     fn check_cards(&mut self) {
         let (before, ida) = (self.stripe.requests().len(), self.federation.user("ida"));
-        ida.rest().request("POST", "/me/card/alpha/dues", "");
+        let client = ida.rest().with_header(FORM.0, FORM.1);
+        let answer = client.request(
+            "POST",
+            "/me/card/alpha/donation",
+            format!("amount={}", 1 + self.history.len()),
+        );
         let checkouts = self.stripe.requests().split_off(before).into_iter();
         let checkouts =
             checkouts.filter(|it| it.method == "POST" && it.path == "/v1/checkout/sessions");
         let accounts = Vec::from_iter(checkouts.filter_map(|it| it.account_id));
         assert!(
             self.history.len() > 1 || !accounts.is_empty(),
-            "the first checkout works"
+            "the first checkout works: {}",
+            answer.body
         );
         for id in accounts.iter().filter(|id| *id != ACCOUNT_ID) {
             if !self.accounts.get(id).is_some_and(|term| self.terms[*term]) {

@@ -264,8 +264,11 @@ impl<'f> World<'f> {
             dctrl_host::clock::now_ms() + 600_000,
             self.made
         );
-        by.rest()
-            .request("POST", "/desk/do/connect-cards?site=alpha", form);
+        (by.browser().client().with_header(FORM.0, FORM.1)).request(
+            "POST",
+            "/desk/do/connect-cards?site=alpha",
+            form,
+        );
         let set = json!({"site_id": "alpha", "account_id": format!("{ACCOUNT_ID}{ending}"), "node": "alpha", "is_on": true});
         submit(by, "card.set", &set)
     }

@@ -48,7 +48,7 @@ fn by_email(federation: &Federation, browser: &mut Browser, address: &str) -> St
 
 /// Posts as the page's script does, and returns the status.
 fn post(user: &User<'_>, browser: &mut Browser, path: &str, body: &Value) -> u16 {
-    let response = user.rest().post(path, body);
+    let response = user.browser().client().post(path, body);
     let cookie = response.header("set-cookie").split(';').next();
     let cookie = cookie.and_then(|it| it.split_once('='));
     (browser.cookies()).extend(cookie.map(|(name, value)| (name.to_owned(), value.to_owned())));
