@@ -14,7 +14,7 @@ use crate::DESCRIPTORS;
 /// Field number of `enum_type` in a file's descriptor, in source paths.
 const ENUM: i32 = 5;
 
-/// What the files describe themselves with, which is in no JSON.
+/// What the files describe themselves with. Of that, JSON has only the origins of credentials.
 const OPTIONS: &str = "dctrl/v1/options.proto";
 
 /// The messages and enums of package `dctrl.v1` by name, as they look in JSON. What
@@ -25,16 +25,16 @@ const OPTIONS: &str = "dctrl/v1/options.proto";
 #[must_use]
 pub fn schemas() -> Map<String, Value> {
     let set = FileDescriptorSet::decode(DESCRIPTORS).expect("the build wrote it");
-    let ours = set
-        .file
-        .iter()
-        .filter(|file| file.package() == "dctrl.v1" && file.name() != OPTIONS);
+    let ours = set.file.iter().filter(|file| file.package() == "dctrl.v1");
     let mut schemas = Map::new();
     for file in ours {
-        for (message, at) in file.message_type.iter().zip(0..) {
+        let is_in_json = |name: &str| file.name() != OPTIONS || name == "CredentialOrigin";
+        let messages = file.message_type.iter().zip(0..);
+        for (message, at) in messages.filter(|(it, _)| is_in_json(it.name())) {
             schemas.insert(message.name().to_owned(), of_message(file, message, at));
         }
-        for (names, at) in file.enum_type.iter().zip(0..) {
+        let enums = file.enum_type.iter().zip(0..);
+        for (names, at) in enums.filter(|(it, _)| is_in_json(it.name())) {
             let schema = described(of_enum(names), &comment(file, &[ENUM, at]));
             schemas.insert(names.name().to_owned(), schema);
         }

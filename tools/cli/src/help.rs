@@ -9,7 +9,7 @@ const GROUPS: [(&str, &str); 10] = [
     ("Start here", "status doctor inbox search"),
     (
         "Identity: people, sites and keys",
-        "members sites offers invitations key credentials",
+        "members sites offers credentials invitations key",
     ),
     (
         "Money: balances, payments and the wallet",

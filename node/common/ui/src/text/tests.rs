@@ -5,7 +5,9 @@ use super::*;
 mod complete;
 
 /// Messages whose ids are put together at run time.
-const SETS: [&str; 24] = [
+const SETS: [&str; 26] = [
+    "credential-",
+    "security-email-",
     "chat-notice-",
     "sso-scope-",
     "member-event-",

@@ -21,12 +21,7 @@ const VERSIONS: [(u32, &str); 2] = [
 ];
 
 /// Fields that programs always fill in, and that an older version can do without.
-const OPTIONAL: [(&str, u32); 4] = [
-    ("SealedDetails", 5),
-    ("SealedDetails", 6),
-    ("KeyIssue", 4),
-    ("SealedDetails", 5),
-];
+const OPTIONAL: [(&str, u32); 3] = [("KeyIssue", 4), ("SealedDetails", 5), ("SealedDetails", 6)];
 
 pub(super) static SCHEMA: LazyLock<Schema> = LazyLock::new(Schema::parse);
 

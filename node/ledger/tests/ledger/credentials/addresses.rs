@@ -232,9 +232,12 @@ fn the_address_of_somebody_who_is_enrolled_from_another_site_is_recorded_at_the_
         "site.set",
         json!({"site": {"id": "attic", "name": "Attic"}}),
     );
-    let member = json!({"id": "nina", "name": "Nina", "key": crate::sign_in::public(81), "roles": ["member"]});
-    all.does(OPERATOR, "member.set", json!({"member": member}));
-    assert_eq!(grant(&mut all, OPERATOR, "attic", "nina", &["member"]), "");
+    let member = json!({"id": "nina", "name": "Nina", "key": crate::sign_in::public(81), "roles": ["member"], "status": "Active"});
+    all.does(
+        OPERATOR,
+        "member.set",
+        json!({"member": member, "home_site_id": "attic"}),
+    );
     all.appoint_alice("operator");
     let nina = json!({"member_id": "nina", "site_id": "hall", "terms": {"plan_id": "year"}, "details": details(1, 1)});
     all.does(ALICE, "membership.set", nina);

@@ -121,13 +121,9 @@ fn somebody_without_a_club_is_served_by_their_own_operators_nodes() {
 #[test]
 fn the_members_of_a_large_club_are_handed_over_in_several_blocks() {
     let mut all = two_operators();
-    let ids = Vec::from_iter((0..400).map(|number| format!("m{number}")));
-    for id in &ids {
-        all.enrol(
-            id,
-            json!({"terms": {"plan_id": "year"}, "details": sealed(&[0, 1])}),
-        );
-    }
+    let ids = Vec::from_iter((0..1200).map(|number| format!("m{number}")));
+    let enrol = |id| json!({"member_id": id, "site_id": "hall", "terms": {"plan_id": "year"}, "details": sealed(&[0, 1])});
+    all.does_all(OPERATOR, "membership.set", ids.iter().map(enrol));
     all.does(
         OPERATOR,
         "custody.end",

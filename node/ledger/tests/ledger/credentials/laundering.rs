@@ -63,7 +63,7 @@ fn whom_a_thief_has_appointed_reviews_nothing_and_a_further_role_hides_nothing()
     assert_eq!(all.to_review(), [of("fob", true), of("role", false)]);
     assert_eq!(
         ["fob", "role"].map(|kind| all.review(ALICE, kind, false)),
-        ["credential.own/role"; 2]
+        ["credential.own"; 2]
     );
 }
 
@@ -82,7 +82,7 @@ fn successors_confirm_each_others_roles_but_not_their_own() {
     all.dismiss_alice();
     assert_eq!(all.review(BOB, "role", false), "");
     assert_eq!(all.waiting()[0].member_id, "bob");
-    assert_eq!(all.review(BOB, "role", false), "credential.own/role");
+    assert_eq!(all.review(BOB, "role", false), "credential.own");
 }
 
 #[test]
