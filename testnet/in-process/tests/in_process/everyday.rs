@@ -329,7 +329,5 @@ fn no_invitation_goes_to_an_address_that_a_treasurer_has_entered() {
     operator.cli("sites grant alpha alice --role member");
     board.reload().assert_lacks(invite);
     board.open("/desk/members").assert_lacks("Invite all");
-    board
-        .open("/desk")
-        .assert_shows("Carla Weiß cannot sign in by email");
+    board.open("/desk").assert_shows("1 has stopped working");
 }

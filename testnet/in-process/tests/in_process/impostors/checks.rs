@@ -30,7 +30,13 @@ impl World<'_> {
         let subject = format!("Step {}", self.history.len());
         self.federation
             .write("news", format!("{subject}\nOnly for members.\n"));
-        self.federation.operator().cli("email news alpha ./news");
+        // A club sends news only ten times a day.
+        if self.history.len().is_multiple_of(5) {
+            let _ = self
+                .federation
+                .operator()
+                .try_cli("email news alpha ./news");
+        }
         self.wait_for_outbox("alpha");
         for email in self.federation.mailbox().take_all() {
             if email.to.starts_with("stranger") && !self.has_accepted_west {

@@ -269,7 +269,7 @@ impl<'f> World<'f> {
             "/desk/do/connect-cards?site=alpha",
             form,
         );
-        let set = json!({"site_id": "alpha", "account_id": format!("{ACCOUNT_ID}{ending}"), "node": "alpha", "is_on": true});
+        let set = json!({"site_id": "alpha", "account_id": format!("{ACCOUNT_ID}{ending}_test"), "node": "alpha", "is_on": true});
         submit(by, "card.set", &set)
     }
 
@@ -375,7 +375,8 @@ impl<'f> World<'f> {
             .to_owned();
         if self.has_accepted_west {
             self.check();
-            self.has_accepted_west = founder.try_cli("club end-custody west alpha").code != 0;
+            let end = json!({"site_id": "west", "node": "alpha"});
+            self.has_accepted_west = !submit(&founder, "custody.end", &end);
         } else if let Some(id) = subject
             .strip_prefix("offer/")
             .filter(|_| self.random.bool())
