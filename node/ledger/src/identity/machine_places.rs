@@ -14,7 +14,7 @@ use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::{machine_records, sites};
 
-/// By machine: its last [`Place`].
+/// By machine: its last [`Stay`].
 const PLACES: &[u8] = b"machine-place/";
 /// By machine and time: the site that it left then.
 const LEFT: &[u8] = b"machine-left/";
@@ -28,7 +28,7 @@ pub(crate) const TABLES: &[&[u8]] = &[PLACES, LEFT, FORMER, HEIRS];
 const HEIRS_MAX: usize = 16;
 
 #[derive(Clone, PartialEq, Message)]
-struct Place {
+struct Stay {
     #[prost(string, tag = "1")]
     site_id: String,
     /// 0 for a machine's first place.
@@ -62,12 +62,12 @@ fn after(state: &dyn StateRead, table: &[u8], id: &str, time_ms: u64) -> Option<
 /// Notes where a machine has stood from this time on.
 pub(crate) fn note(scope: &mut Scope<'_>, machine: &Machine, time_ms: u64) {
     let key = text(PLACES, &machine.id);
-    let before: Option<Place> = tables::read(scope, &key);
-    if let Some(Place { site_id, .. }) = &before {
+    let before: Option<Stay> = tables::read(scope, &key);
+    if let Some(Stay { site_id, .. }) = &before {
         put_until(scope, until(LEFT, &machine.id, time_ms), site_id);
         scope.put_bytes(text(&prefix(FORMER, site_id), &machine.id), &[]);
     }
-    let place = Place {
+    let place = Stay {
         site_id: machine.site.to_string(),
         since_ms: before.map_or(0, |_| time_ms),
     };
@@ -105,7 +105,7 @@ pub(crate) fn machines_ever_at(state: &dyn StateRead, site_ids: &[SiteId]) -> BT
 
 /// If a machine has moved since this time, the site to which what it did then belongs.
 pub(crate) fn former_site(state: &dyn StateRead, id: &MachineId, time_ms: u64) -> Option<SiteId> {
-    tables::read(state, &text(PLACES, id)).filter(|it: &Place| time_ms < it.since_ms)?;
+    tables::read(state, &text(PLACES, id)).filter(|it: &Stay| time_ms < it.since_ms)?;
     let heir = |site_id: &SiteId| after(state, HEIRS, site_id, time_ms);
     std::iter::successors(after(state, LEFT, id, time_ms), heir)
         .take(HEIRS_MAX)

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread::{self, JoinHandle};
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use dctrl_proto::topic;
@@ -19,6 +19,9 @@ use crate::received::{Received, receive};
 use crate::socket::{self, Bounds, Listener};
 use crate::wake::{self, WakeEnd, Waker};
 use crate::zap::{Domain, Zap};
+
+/// A machine that is switched off has this long to get the event that tells it so.
+const LAST_EVENTS: Duration = Duration::from_millis(30);
 
 /// First byte of a subscription message.
 const SUBSCRIBE: u8 = 1;
@@ -62,6 +65,7 @@ impl Publisher {
             zap,
             listener,
             revocations,
+            cut_at: None,
             subscribers: Subscribers::new(port.expect("a bound endpoint has a port")),
             is_out_of_step: false,
             cache: LastValues::default(),
@@ -156,6 +160,8 @@ struct Fan {
     zap: Zap,
     listener: Listener,
     revocations: u64,
+    /// When to cut the connections of revoked keys.
+    cut_at: Option<Instant>,
     subscribers: Subscribers,
     /// After a message that is no subscription, libzmq takes those that wait for other subscribers'.
     is_out_of_step: bool,
@@ -198,6 +204,9 @@ impl Fan {
         }
         let revocations = self.zap.allowed().revocations(Domain::Bus);
         if std::mem::replace(&mut self.revocations, revocations) != revocations {
+            self.cut_at.get_or_insert(Instant::now() + LAST_EVENTS);
+        }
+        if self.cut_at.take_if(|at| *at <= Instant::now()).is_some() {
             self.subscribers.cut_outdated(self.zap.allowed());
         }
         let listener = &self.listener;
@@ -222,7 +231,9 @@ impl Fan {
         if !self.shared.lock().frames.is_empty() {
             return 0;
         }
-        let due = self.cache.next_due(Instant::now());
+        let now = Instant::now();
+        let cut = self.cut_at.map(|at| at.saturating_duration_since(now));
+        let due = self.cache.next_due(now).into_iter().chain(cut).min();
         // One more, so that the wait is over when the thread wakes.
         due.map_or(limits::IDLE_MS, |wait| {
             limits::IDLE_MS.min(wait.as_millis() as i64 + 1)

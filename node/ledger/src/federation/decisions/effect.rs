@@ -92,6 +92,16 @@ pub(super) fn require_proposer(
     )
 }
 
+fn resume(scope: &mut Scope<'_>, part: i32) {
+    let mut rules = decided::present(scope);
+    for pause in rules.paused.extract_if(.., |one| one.part == part) {
+        if responsibility::is_enforced(&scope.view()) {
+            scope.put(keys::overruled(pause.part, &pause.by), &scope.time_ms());
+        }
+    }
+    decided::keep(scope, rules);
+}
+
 /// Carries out what [`check`] let pass on this very state.
 pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by: &MemberId) {
     let since_height = scope.height() + 1;
@@ -141,15 +151,7 @@ pub(super) fn carry_out(scope: &mut Scope<'_>, decision: &Decision, proposed_by:
             crate::core::recovery::note_revocation(scope);
             devices::save_after_loss(scope, member, &[]);
         }
-        Some(Kind::Resume(resume)) => {
-            let mut rules = decided::present(scope);
-            for pause in rules.paused.extract_if(.., |one| one.part == resume.part) {
-                if responsibility::is_enforced(&scope.view()) {
-                    scope.put(keys::overruled(pause.part, &pause.by), &scope.time_ms());
-                }
-            }
-            decided::keep(scope, rules);
-        }
+        Some(Kind::Resume(it)) => resume(scope, it.part),
         Some(Kind::Wallet(change)) => wallet::carry_out(scope, change),
         Some(Kind::Partner(agree)) => partners::agree::carry_out(scope, agree),
         Some(Kind::DebtLimit(it)) => debts::set_limit(scope, &it.operator_id, it.sats_max),

@@ -190,11 +190,7 @@ fn check(genesis: &Genesis, payout: &Payout, as_of: AsOf) -> Result<Review, Fail
         fee_rate,
         fee_note: version.fee_note.clone(),
         cover: plain(&cover::change(payout)),
-        approved_by: payout
-            .approvals
-            .iter()
-            .map(|one| one.member_id.clone())
-            .collect(),
+        approved_by: Vec::from_iter(payout.approvals.iter().map(|one| one.member_id.clone())),
         approvals_needed: payout.approvals_needed,
         signed_by: version
             .signers
