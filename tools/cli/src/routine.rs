@@ -118,9 +118,9 @@ impl Routine {
         let mut payload = json!({});
         for (_, field) in self.fields() {
             let value = match field.kind {
-                Kind::Switch => Some(matches.get_flag(field.path).into()),
+                Kind::Switch => Some(matches.get_flag(id(field)).into()),
                 _ => matches
-                    .get_one::<Option<Value>>(field.path)
+                    .get_one::<Option<Value>>(id(field))
                     .cloned()
                     .flatten(),
             };
@@ -140,6 +140,14 @@ impl Routine {
     }
 }
 
+/// Every command has the options `--node` and `--key`, so an argument needs another id.
+fn id(field: &'static Field) -> &'static str {
+    match field.path {
+        "node" | "key" => field.id,
+        path => path,
+    }
+}
+
 fn argument(written: &'static str, field: &'static Field) -> Arg {
     let help = match (text::label(field), text::help(field)) {
         (label, help) if help.is_empty() => label,
@@ -149,7 +157,7 @@ fn argument(written: &'static str, field: &'static Field) -> Arg {
                 .trim_end_matches('.')
         ),
     };
-    let argument = Arg::new(field.path).help(help);
+    let argument = Arg::new(id(field)).help(help);
     let argument = match written.strip_prefix("--") {
         Some(flag) => argument
             .long(flag.split('=').next())

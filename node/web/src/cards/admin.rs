@@ -37,7 +37,8 @@ const GUESTS: &str = "guests";
 register! {
     member(PATH, ANY, get(page)).help("treasurers/cards").under("/desk/settings")
         .setting(12, || t!("cards"), || t!("cards-purpose"), may_set_up);
-    member("/desk/do/connect-cards", OWN, composed(connect));
+    // The key is used only once its owner has signed for the account.
+    member("/desk/do/connect-cards", ANY, composed(connect));
     member("/desk/do/disconnect-cards", OWN, composed(disconnect));
     member("/desk/do/card-webhook", OWN, post(set_webhook));
     member_card(6, |admin, person| Box::pin(member_card(admin, person)));

@@ -119,7 +119,7 @@ impl IntoResponse for ErrorPage {
         let sentence = text::refusal(&self.refusal);
         let main = html! {
             h1 { (title) }
-            p id="problem" { (sentence) @if self.refusal.code() == RefusalCode::Unavailable { " " (self.money) }
+            p id="problem" role="alert" { (sentence) @if self.refusal.code() == RefusalCode::Unavailable { " " (self.money) }
             }
             p class="quiet" { @if self.refusal.code() != RefusalCode::Unavailable { (self.money) " " } (advice) }
             // A sentence for a whole error code leaves out names and numbers.

@@ -7,11 +7,10 @@ use crate::club::start_club;
 use crate::everyday;
 
 /// Routes at which the node itself acts for the club or the server. This repeats their declarations on purpose.
-const OWN_DEVICE: [&str; 15] = [
+const OWN_DEVICE: [&str; 14] = [
     "/desk/do/add-chat",
     "/desk/do/card-webhook",
     "/desk/do/change-chat",
-    "/desk/do/connect-cards",
     "/desk/do/disconnect-cards",
     "/desk/do/move",
     "/desk/do/remove-chat",
@@ -177,6 +176,7 @@ fn a_nodes_operator_accepts_a_club_and_ends_that() {
         .open("/desk/custody")
         .submit_near("West", "End custody", &[])
         .assert_lacks("West");
+    assert_eq!(operator.refusal("club end-custody west alpha"), "custody.none");
     let test = [("Subject", "Hello"), ("Text", "Hello")];
     let mut his = max.browser();
     his.open("/desk/email?site=west").submit("Preview", &test);

@@ -161,9 +161,15 @@ async fn join_in_browser<'p>(
     ada.press("Settings").await?;
     ada.enter(&[("bastelbude", "")]).await?;
     ada.press_near("Quiet hours begin", "Save").await?;
-    ada.shows("Saved the settings").await?;
+    ada.shows("They have been asked").await?;
     ben.press("Sign in").await?;
     ben.shows("Needs you").await?;
+    ben.press("Settings").await?;
+    ben.press("Clubs on this server").await?;
+    ben.check_page("grow-custody").await?;
+    ben.press("Accept").await?;
+    ben.shows("End custody").await?;
+    ben.press("Overview").await?;
     Ok(ben)
 }
 

@@ -130,7 +130,7 @@ inputs-show-all-members = Alle Mitglieder zur Auswahl anzeigen
 ## Actions
 
 action-done = Erledigt.
-action-pending-offer = Dafür ist die Zustimmung des Mitglieds nötig. Es wurde gefragt. Sobald es annimmt, gilt die Änderung.
+action-pending-offer = Dafür muss jemand anderes zustimmen. Die Anfrage ist gestellt. Sobald sie angenommen wird, gilt die Änderung.
 action-pending-decision = Dafür ist ein Beschluss nötig. Die anderen Betreiber wurden gefragt. Sobald sie zustimmen, gilt die Änderung.
 
 ## Values that are chosen from a list

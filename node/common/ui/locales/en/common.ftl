@@ -128,7 +128,7 @@ inputs-show-all-members = Show all members to choose from
 ## Actions
 
 action-done = Done.
-action-pending-offer = This needs the member's consent. They have been asked, and it takes effect when they accept.
+action-pending-offer = This needs somebody else's consent. They have been asked, and it takes effect when they accept.
 action-pending-decision = This needs a decision. The other operators have been asked, and it takes effect when they approve.
 
 ## Values that are chosen from a list
