@@ -176,7 +176,10 @@ fn a_nodes_operator_accepts_a_club_and_ends_that() {
         .open("/desk/custody")
         .submit_near("West", "End custody", &[])
         .assert_lacks("West");
-    assert_eq!(operator.refusal("club end-custody west alpha"), "custody.none");
+    assert_eq!(
+        operator.refusal("club end-custody west alpha"),
+        "custody.none"
+    );
     let test = [("Subject", "Hello"), ("Text", "Hello")];
     let mut his = max.browser();
     his.open("/desk/email?site=west").submit("Preview", &test);

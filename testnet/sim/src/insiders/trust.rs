@@ -128,7 +128,7 @@ impl World {
         let release = json!({"member_id": "rita", "site_id": "south", "home_site_id": "west"});
         self.decide(&json!({"release": release}))?;
         // Until her new custodian can read her details, the old one still sends her email.
-        self.seal_details("rita", "rita", 0)
+        self.seal_details("rita", "rita", 2)
     }
 
     fn name_custodians(&mut self, nodes: &[&str]) -> Result<()> {

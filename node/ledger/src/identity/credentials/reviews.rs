@@ -91,6 +91,14 @@ fn settle(scope: &mut Scope<'_>, name: &str, is_before_lists: bool) {
     if has_reviews && (kind.is_gone)(scope, &it) {
         return super::forget(scope, &it.kind, &it.id);
     }
+    // No club is left to review it, and the next site of that name must not.
+    if has_reviews && !it.site_id.is_empty() && sites::find(scope, &it.site_id).is_none() {
+        match kind.fate {
+            Fate::Stays => return super::forget(scope, &it.kind, &it.id),
+            Fate::Stops(_) => return super::end(scope, &it),
+            Fate::Ends | Fate::Lingers(_) => {}
+        }
+    }
     match rule::renewed(scope, &it) {
         Ok(now) if now == it => {}
         Ok(now) => super::save(scope, &now),

@@ -239,7 +239,10 @@ fn the_address_of_somebody_who_is_enrolled_from_another_site_is_recorded_at_the_
         json!({"member": member, "home_site_id": "attic"}),
     );
     all.appoint_alice("operator");
-    assert_eq!(grant(&mut all, OPERATOR, "attic", "alice", &["operator"]), "");
+    assert_eq!(
+        grant(&mut all, OPERATOR, "attic", "alice", &["operator"]),
+        ""
+    );
     let nina = json!({"member_id": "nina", "site_id": "hall", "terms": {"plan_id": "year"}, "details": details(1, 1)});
     all.does(ALICE, "membership.set", nina);
     all.dismiss_alice();

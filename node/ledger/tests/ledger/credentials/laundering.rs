@@ -133,3 +133,19 @@ fn a_fob_keeps_its_record_under_a_new_fob_key() {
     revoke(&mut all, OPERATOR, PHONE);
     assert_eq!(all.waiting()[0].doubt(), Doubt::Device);
 }
+
+#[test]
+fn an_api_key_ends_with_its_site() {
+    let mut all = club();
+    all.does(
+        OPERATOR,
+        "site.set",
+        json!({"site": {"id": "attic", "name": "Attic"}}),
+    );
+    let key = json!({"site_id": "attic", "id": "all", "topics": ["vend."], "node": "node-0",
+        "token_digest": "01".repeat(32), "curve_key": "02".repeat(32)});
+    all.does(OPERATOR, "api_key.create", key);
+    all.does(OPERATOR, "site.remove", json!({"site_id": "attic"}));
+    assert_eq!(all.to_review(), []);
+    assert_eq!(query::api_key_subscriptions(&all.state), []);
+}

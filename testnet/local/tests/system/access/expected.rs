@@ -309,13 +309,13 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("workshop.visit", &[MEMBERS]),
 ];
 
-/// All that somebody may sign whom an email link or the staff have let in.
+/// All that somebody may sign whom the staff have let in.
 pub(super) const EVERYDAY: &str = "\
     account.convert account.deposit account.pay_dues asset.reserve booking.cancel booking.make \
     calendar.set card.remove \
-    decision.withdraw door.open dues.dispute dues.pay expense.submit expense.withdraw fob.revoke \
+    decision.withdraw door.open dues.dispute dues.pay fob.revoke \
     key.revoke lightning.top_up list.set mail.choose member.freeze member.unfreeze \
-    membership.accept membership.end message.edit message.post person.ask_erasure person.set \
+    message.edit message.post person.set \
     presence.set promise.edit promise.make promise.step recovery.request sale.take sale.undo \
     space.announce sso.withdraw \
     tab.top_up tool.lock tool.maintain tool.start tool.stop tool.take training.record \

@@ -12,14 +12,15 @@ use crate::insiders::Violation;
 use crate::insiders::cast::Side;
 
 /// Tables that may go on naming a removed site, because they only say what has happened.
-const HISTORY: &str = "receipt cursor journal";
+const HISTORY: &str = "receipt cursor journal site-heir machine-left member-counted";
 /// Tables whose rows give no right. An offer needs its maker's right at the time when it is accepted.
 /// A text key stays with its club, and without a club every node has it anyway.
 const HARMLESS: &str = "offer offer-deadline offer-due fob-site text-key text-key-owner index";
 
 fn is_harmless(key: &[u8], value: &[u8]) -> bool {
     let is_blocked_fob = table(key) == "fob" && Fob::decode(value).is_ok_and(|fob| fob.revoked);
-    lists(HISTORY, key) || lists(HARMLESS, key) || is_blocked_fob
+    let is_of_offer = key.starts_with(b"grant/offer/");
+    lists(HISTORY, key) || lists(HARMLESS, key) || is_blocked_fob || is_of_offer
 }
 
 /// The rows about a removed site that are still there when another one has taken its name.

@@ -104,6 +104,10 @@ const MAY_CHANGE: &[(&str, &str)] = &[
     ("node.propose", "node-proposal"),
     ("node.approve", "node-proposal"),
     ("node.leave", "principal node-proposal"),
+    // A side chain follows the keys, disks and departures of its nodes.
+    ("node.", "side-chain"),
+    // The emails that ask a node's operator for custody are counted.
+    ("club.set", "member-counted"),
     // The ledger checks what a node reports of a machine.
     ("machine.alert", "condition"),
     // Any node may have served a program.
@@ -215,7 +219,12 @@ impl Ownership {
         before: Option<&[u8]>,
         after: Option<&[u8]>,
     ) -> bool {
-        let names_honest = names(Side::Honest, key);
+        // The record of who has made an offer follows that offer, whose own row is checked.
+        if key.starts_with(b"grant/offer/") {
+            return false;
+        }
+        let is_own_calendar = key.starts_with(b"grant/calendar/") && names(Side::Hostile, key);
+        let names_honest = names(Side::Honest, key) && !is_own_calendar;
         let is_party =
             lists(NAMED_INSIDE, key) && before.is_some_and(|row| Side::Hostile.is_named_in(row));
         if before.is_none() && !names_honest {
