@@ -145,7 +145,11 @@ impl Club {
     async fn wiki(&self, step: &str, token: &Value) -> Result<Value> {
         let cluster = cluster_id(&read_genesis(&self.stage.dir().join("genesis.json"))?);
         let alice = Identity::load(&self.stage.dir().join("keys/alice.key"))?;
-        let member = token::issue(&alice, &cluster, clock::now());
+        let terms = token::Terms {
+            browser: true,
+            ..token::Terms::fresh()
+        };
+        let member = token::issue_on(&terms, &alice, &cluster, clock::now());
         let task = json!({"step": step, "token": token, "issuer": self.issuer(), "id": self.app_id, "secret": SECRET, "member": member});
         let (home, mut deno) = (
             peer("DCTRL_OPENID_CLIENT")?,
