@@ -12,8 +12,8 @@ use std::sync::Arc;
 
 use dctrl_proto::calendar::Zone;
 use dctrl_proto::v1::{
-    DataKeeper, EarlierContact, KeeperAnnounce, MemberId, Person, PersonalDetails, Refusal,
-    RefusalCode, SealedDetails, SharedKey, SharedTextKey, TextKey,
+    DataKeeper, EarlierContact, EarlierDetails, KeeperAnnounce, MemberId, Person, PersonalDetails,
+    Refusal, RefusalCode, SealedDetails, SharedKey, SharedTextKey, TextKey, WrappedKey,
 };
 
 use crate::{Secret, Unsealed};
@@ -123,6 +123,34 @@ fn checked(member_id: &str, details: &SealedDetails, key: &Key) -> Option<Person
     Some(opened)
 }
 
+/// The key to one version for those who lack it, if this node was given it.
+fn wraps_for(
+    lacking: &[DataKeeper],
+    own: &DataKeeper,
+    details: Option<&SealedDetails>,
+    key: &Key,
+) -> Vec<WrappedKey> {
+    let given = || details.iter().flat_map(|it| &it.wraps);
+    let lacks = |it: &&DataKeeper| {
+        given().any(|wrap| wrap.node == own.node)
+            && !given().any(|wrap| (&wrap.node, wrap.generation) == (&it.node, it.generation))
+    };
+    Vec::from_iter(
+        lacking
+            .iter()
+            .filter(lacks)
+            .filter_map(|it| sealed::wrap(key, it)),
+    )
+}
+
+fn share(member_id: &MemberId, version: u64, wrap: Option<WrappedKey>) -> SharedKey {
+    SharedKey {
+        member_id: member_id.clone(),
+        version,
+        wrap,
+    }
+}
+
 impl DataKeys {
     fn keyring(&self) -> Keyring {
         let taken = self.texts.values().flatten();
@@ -200,7 +228,10 @@ impl DataKeys {
     }
 
     /// The earlier versions that the ledger has kept, as far as this vault has their keys.
-    fn earlier<'a>(&'a self, person: &'a Person) -> impl Iterator<Item = (Key, EarlierContact)> {
+    fn earlier<'a>(
+        &'a self,
+        person: &'a Person,
+    ) -> impl Iterator<Item = (Key, &'a EarlierDetails, EarlierContact)> {
         let id = &person.member_id;
         person.earlier.iter().filter_map(move |it| {
             let details = it.details.as_ref()?;
@@ -214,7 +245,7 @@ impl DataKeys {
                     mail: opened.own_or_guardians_mail().to_owned(),
                     iban: opened.iban,
                 };
-                Some((key, contact))
+                Some((key, it, contact))
             })
         })
     }
@@ -239,20 +270,27 @@ impl DataKeys {
         keys.find_map(|key| sealed::open(id, &person.club_sealed, &key).map(|opened| (key, opened)))
     }
 
-    /// Takes the keys to a person's other versions over from `before`.
-    fn keep_older_keys(&mut self, before: &Self, person: &Person, details: &PersonalDetails) {
-        let id = &person.member_id;
-        if let Some((key, _)) = before.club_version(person, details) {
-            self.club_keys.insert(id.clone(), hex::encode(key).into());
+    /// Takes the keys to a person's earlier versions over from `before`, and returns those to hand on.
+    fn keep_earlier_keys(
+        &mut self,
+        before: &Self,
+        person: &Person,
+        own: &DataKeeper,
+        lacking: &[DataKeeper],
+    ) -> Vec<SharedKey> {
+        let (id, mut shares) = (&person.member_id, Vec::new());
+        self.earlier_keys.remove(id);
+        for (key, it, _) in before.earlier(person) {
+            let wraps = wraps_for(lacking, own, it.details.as_ref(), &key);
+            let kept = self.earlier_keys.entry(id.clone()).or_default();
+            kept.push(hex::encode(key).into());
+            shares.extend(
+                wraps
+                    .into_iter()
+                    .map(|wrap| share(id, it.version, Some(wrap))),
+            );
         }
-        let keys = Vec::from_iter(
-            before
-                .earlier(person)
-                .map(|(key, _)| hex::encode(key).into()),
-        );
-        if !keys.is_empty() {
-            self.earlier_keys.insert(id.clone(), keys);
-        }
+        shares
     }
 
     /// The details as they count: only the club's word makes a mandate or a member number.
@@ -266,7 +304,7 @@ impl DataKeys {
         let needs_key = reader.strip_prefix("member/") == Some(person.member_id.as_str())
             && details != details.clone().confirmed_by(&PersonalDetails::default());
         details.club_key = if needs_key { key.to_vec() } else { Vec::new() };
-        details.earlier = self.earlier(person).map(|(_, it)| it).collect();
+        details.earlier = self.earlier(person).map(|(.., it)| it).collect();
         Some(details)
     }
 
@@ -321,32 +359,25 @@ impl Unsealed {
         let (mut shares, mut erased, mut contacts) = (Vec::new(), Vec::new(), Vec::new());
         for (person, lacking) in &custody.persons {
             let (id, version) = (&person.member_id, person.version);
-            let share = |version, wrap| SharedKey {
-                member_id: id.clone(),
-                version,
-                wrap,
-            };
             next.members.remove(id);
             next.club_keys.remove(id);
-            next.earlier_keys.remove(id);
+            shares.extend(next.keep_earlier_keys(before, person, &custody.custodian, lacking));
             erased.extend((person.erased_height > before.height).then_some(id));
             let mut wraps = person.details.iter().flat_map(|details| &details.wraps);
             let is_given = wraps.any(|wrap| wrap.node == custody.custodian.node);
             if (is_given || before.members.contains_key(id))
                 && let Some((node, key, details)) = before.open(person)
             {
-                next.keep_older_keys(before, person, &details);
-                contacts.push((id, details));
-                let mut share_key = |version, key: &Key| {
-                    let wraps = lacking.iter().filter(|_| is_given);
-                    let wraps = wraps.filter_map(|custodian| sealed::wrap(key, custodian));
-                    shares.extend(wraps.map(|wrap| share(version, Some(wrap))));
-                };
-                for (key, it) in before.earlier(person) {
-                    share_key(it.version, &key);
+                if let Some((key, _)) = before.club_version(person, &details) {
+                    next.club_keys.insert(id.clone(), hex::encode(key).into());
                 }
-                share_key(version, &key);
-                shares.extend(person.handover.then(|| share(version, None)));
+                contacts.push((id, details));
+                let wraps = wraps_for(lacking, &custody.custodian, person.details.as_ref(), &key);
+                let wraps = wraps
+                    .into_iter()
+                    .map(Some)
+                    .chain(person.handover.then_some(None));
+                shares.extend(wraps.map(|wrap| share(id, version, wrap)));
                 next.members
                     .insert(id.clone(), (node, hex::encode(key).into()));
             }

@@ -1,7 +1,7 @@
 //! Personal data opens as long as the ledger says so, and never afterwards.
 
 use dctrl_auth::sealed;
-use dctrl_proto::v1::{DataKeeper, Person, PersonalDetails};
+use dctrl_proto::v1::{DataKeeper, EarlierDetails, Person, PersonalDetails};
 use dctrl_vault::Custody;
 use tempfile::TempDir;
 
@@ -99,6 +99,10 @@ fn after_an_erasure_the_old_blocks_open_nothing_and_all_others_still_do() {
 #[test]
 fn what_is_copied_into_another_record_is_neither_opened_nor_handed_on() {
     let (mut node, other) = (Node::new(), Node::new().ledger.custodian);
+    let other = DataKeeper {
+        node: "bravo".into(),
+        ..other
+    };
     let copy = Person {
         member_id: "thief".into(),
         ..node.add("bob")
@@ -108,6 +112,24 @@ fn what_is_copied_into_another_record_is_neither_opened_nor_handed_on() {
         .push((copy.clone(), vec![other.clone()]));
     assert_eq!((node.turn(), node.opens(&copy)), (0, false));
     node.ledger.persons[0].1.push(other);
+    assert_eq!(node.turn(), 1);
+}
+
+#[test]
+fn an_earlier_version_is_handed_on_although_the_present_one_is_for_another_node() {
+    let (mut node, mut other) = (Node::new(), Node::new());
+    other.ledger.custodian.node = "bravo".into();
+    let earlier = vec![EarlierDetails {
+        version: 1,
+        details: node.add("bob").details,
+        ..Default::default()
+    }];
+    let person = Person {
+        version: 2,
+        earlier,
+        ..other.add("bob")
+    };
+    node.ledger.persons = vec![(person, vec![other.ledger.custodian])];
     assert_eq!(node.turn(), 1);
 }
 

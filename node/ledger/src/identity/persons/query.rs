@@ -114,7 +114,12 @@ fn with_lacking(
             .or_insert_with_key(|site_id| {
                 custodians::trusted(state, club_records::find(state, site_id).as_ref())
             });
-        let lacking = custodians::lacking(named, custodians::wraps(&person));
+        let mut lacking = named.clone();
+        let earlier = || person.earlier.iter().flat_map(|it| &it.details);
+        lacking.retain(|it| {
+            !custodians::holds(it, custodians::wraps(&person))
+                || earlier().any(|details| !custodians::holds(it, &details.wraps))
+        });
         (person, lacking)
     };
     persons.map(with_lacking).collect()

@@ -148,3 +148,19 @@ fn the_details_of_a_claim_follow_a_change_of_custodian() {
     let holders = earlier.details.unwrap().wraps.into_iter().map(|it| it.node);
     assert_eq!(Vec::from_iter(holders), ["node-2"]);
 }
+
+#[test]
+fn earlier_details_are_handed_over_although_the_present_ones_are_for_the_new_custodian() {
+    let mut all = club();
+    all.save_details(BOB, "bob", details(1, 1));
+    let version = query::person(&all.state, &"bob".into()).version;
+    all.set_club(json!({"keepers": ["node-2"]}));
+    all.save_details(BOB, "bob", merged(details(1, 2), sealed(&[2])));
+    let lacks = |all: &Federation| query::persons(&all.state).iter().any(|it| !it.1.is_empty());
+    assert!(lacks(&all));
+    let share = json!({"shares": [{"member_id": "bob", "version": version, "wrap": sealed(&[2])["wraps"][0]}]});
+    all.does(NODES[3], "person.share", share.clone());
+    assert!(lacks(&all));
+    all.does(NODES[0], "person.share", share);
+    assert!(!lacks(&all));
+}

@@ -1,6 +1,6 @@
 //! `person.share`: a data custodian hands keys to one that is new, or has lost its vault.
 
-use dctrl_proto::v1::{PersonShare, Refusal};
+use dctrl_proto::v1::{PersonShare, Refusal, WrappedKey};
 
 use crate::core::caller::Caller;
 use crate::core::refuse::{ensure, invalid};
@@ -31,21 +31,22 @@ impl Action for PersonShare {
         for share in self.shares {
             let mut person = persons::person(scope, &share.member_id);
             let named = custodians::of_member(scope, &share.member_id);
-            let earlier = (person.earlier.iter()).position(|it| it.version == share.version);
-            if (person.version != share.version && earlier.is_none())
-                || !custodians::was_given(&scope.view(), &by, custodians::wraps(&person), || {
-                    named.clone()
-                })
-            {
+            let was_given = |wraps: &[WrappedKey]| {
+                custodians::was_given(&scope.view(), &by, wraps, || named.clone())
+            };
+            if person.version != share.version {
+                let mut earlier = person.earlier.iter_mut();
+                let found = earlier.find(|it| it.version == share.version);
+                if let Some(wrap) = &share.wrap
+                    && let Some(details) = found.and_then(|it| it.details.as_mut())
+                    && was_given(&details.wraps)
+                {
+                    custodians::add_wrap(&mut details.wraps, wrap, &named);
+                    persons::save(scope, &person);
+                }
                 continue;
             }
-            if let Some(wrap) = &share.wrap
-                && let Some(details) = earlier.and_then(|at| person.earlier[at].details.as_mut())
-            {
-                custodians::add_wrap(&mut details.wraps, wrap, &named);
-                persons::save(scope, &person);
-            }
-            if person.version != share.version {
+            if !was_given(custodians::wraps(&person)) {
                 continue;
             }
             if share.wrap.is_none() && person.handover && custodians::is_among(&named, &by) {
