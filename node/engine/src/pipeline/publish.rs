@@ -13,6 +13,7 @@ use std::{
     thread::{self, JoinHandle},
 };
 
+use dctrl_ledger::audience;
 use dctrl_net::{
     NetError,
     bus::Bus,
@@ -108,8 +109,8 @@ fn round(
             position = (body.height, body.sub_index);
             let length = frame.encoded_len();
             bytes += length;
-            // A longer one is only replayed.
-            if length <= FRAME_BYTES_MAX {
+            // The others are only replayed. The bus goes by topics, which a moved machine takes along.
+            if length <= FRAME_BYTES_MAX && !audience::is_hidden_from_machine(&snapshot, &body) {
                 publish(&body.topic, frame.encode_to_vec());
             }
         }
@@ -172,6 +173,43 @@ mod tests {
         commit(&store, 2, &[10, FRAME_BYTES_MAX, 10]);
         let all = published(&store, 1, ROUND_BYTES_MAX);
         assert_eq!(all, (2, vec![(2, 0), (2, 2)]));
+    }
+
+    #[test]
+    fn a_sale_from_before_a_machine_moved_is_not_pushed_to_its_new_club() {
+        use dctrl_proto::v1::{Machine, bus_body::Event};
+
+        let folder = tempfile::tempdir().unwrap();
+        let store = Store::open(folder.path(), &Options::default()).unwrap();
+        let machine = Machine {
+            site: "new".into(),
+            ..Machine::default()
+        };
+        // The ledger's rows for a move from `old` at the time 10.
+        let left = [&b"machine-left/2/m1/"[..], &10_u64.to_be_bytes()].concat();
+        let rows = [
+            (b"machine/m1".to_vec(), machine.encode_to_vec()),
+            (
+                b"machine-place/m1".to_vec(),
+                b"\x0a\x03new\x10\x0a".to_vec(),
+            ),
+            (left, "old".to_owned().encode_to_vec()),
+        ];
+        let sale = |(sub_index, time_ms)| BusBody {
+            topic: "machine.m1.sale".to_owned(),
+            event: Some(Event::Sale(Default::default())),
+            height: 1,
+            sub_index,
+            time_ms,
+            ..BusBody::default()
+        };
+        let outputs = [(0, 5), (1, 15)].map(|it| sale(it).encode_to_vec());
+        let mut batch = store.begin();
+        batch.state(&rows.map(|(key, value)| (key, Some(value))).into());
+        batch.executed(0).block(1, b"", b"").outputs(1, &outputs);
+        batch.executed(1).certificate(1, b"");
+        store.commit(batch).unwrap();
+        assert_eq!(published(&store, 0, ROUND_BYTES_MAX), (1, vec![(1, 1)]));
     }
 
     #[test]
