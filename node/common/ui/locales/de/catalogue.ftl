@@ -87,6 +87,7 @@ refusal-slot-count = Mehr Fächer kann ein Automat nicht haben.
 refusal-slot-format = Der Name eines Fachs besteht aus 1 bis 16 Buchstaben, Ziffern und Bindestrichen.
 refusal-slot-product = In diesem Fach liegt ein anderes Produkt. Leere es zuerst oder nimm ein anderes Fach.
 refusal-slot-restock = Es wurde nichts eingefüllt und nichts als fehlend gemeldet.
+refusal-slot-shared = Dieses gemeinsame Produkt liegt schon in zu vielen deiner Fächer. Leg ein eigenes an.
 refusal-slot-shrinkage = Der Bestand weicht vom erwarteten ab. Gib einen Grund an.
 refusal-slot-stock = Dafür ist nicht genug im Fach, oder der Rest ist für laufende Käufe reserviert.
 refusal-slot-version = Jemand hat das Fach inzwischen geändert. Lade die Seite neu und versuch es noch einmal.

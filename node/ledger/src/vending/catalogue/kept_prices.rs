@@ -3,23 +3,29 @@
 //! The others keep the price that they had, until they change it themselves or the operators decide
 //! on one. A price list still comes first.
 
+use std::collections::BTreeMap;
+
 use dctrl_proto::action::Payload;
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{Cost, Product, ProductSet, Refusal, SiteId, Slot};
+use dctrl_proto::v1::{Cost, MachineId, Product, ProductSet, Refusal, SiteId, Slot};
 
 use crate::StateRead;
 use crate::core::caller::Caller;
 use crate::core::keys::text;
-use crate::core::refuse::{denied, ensure};
+use crate::core::refuse::{denied, ensure, exhausted};
 use crate::core::scope::{Change, Scope, View};
 use crate::core::tables;
-use crate::identity::sites::rights;
+use crate::identity::sites::{self, rights};
 use crate::identity::{machine_records, responsibility};
-use crate::vending::catalogue::{self, SLOTS_BY_PRODUCT, stock};
+use crate::vending::catalogue::{self, SLOTS_BY_PRODUCT, keys, stock};
 use crate::vending::programs::due;
 
 /// By product, and by top-level site or a location that is no site.
 pub(crate) const TABLE: &[u8] = b"product-kept-price/";
+
+/// Slots of one operator that can sell a product which no site owns. A change of its price visits
+/// them all, so more would let that operator push the change over its work limit.
+const SHARED_SLOTS_MAX: usize = 2_000;
 
 fn key(view: &View<'_>, product_id: &str, location: &SiteId) -> Vec<u8> {
     let top = responsibility::top(view.state, location);
@@ -37,6 +43,34 @@ pub(crate) fn at(view: &View<'_>, product_id: &str, location: &SiteId) -> Option
 /// A product has this row if anybody may have kept a price, which spares the others a search.
 fn mark(product_id: &str) -> Vec<u8> {
     text(TABLE, product_id)
+}
+
+/// Refuses one more slot for a shared product if the site's operator has too many.
+pub(super) fn require_room(
+    view: &View<'_>,
+    product_id: &str,
+    site: &SiteId,
+) -> Result<(), Refusal> {
+    let (state, prefix) = (view.state, SLOTS_BY_PRODUCT.prefix(product_id));
+    if !view.has(Change::NoHoldOnOthers)
+        || !sites::exist(state)
+        || state.get(&keys::owner(product_id)).is_some()
+        || state.scan(&prefix, None, SHARED_SLOTS_MAX).len() < SHARED_SLOTS_MAX
+    {
+        return Ok(());
+    }
+    let mut counts = BTreeMap::<MachineId, usize>::new();
+    for slot in SLOTS_BY_PRODUCT.rows::<Slot>(state, product_id) {
+        *counts.entry(slot.machine_id).or_default() += 1;
+    }
+    let operator_id = responsibility::for_site(state, site);
+    counts.retain(|id, _| {
+        machine_records::find(state, id)
+            .is_ok_and(|it| responsibility::for_site(state, &it.site) == operator_id)
+    });
+    ensure(counts.values().sum::<usize>() < SHARED_SLOTS_MAX, || {
+        exhausted(reason!("slot.shared", max = SHARED_SLOTS_MAX))
+    })
 }
 
 /// The slots that sell a product, each with its location.

@@ -393,3 +393,21 @@ fn a_club_changes_the_price_of_a_shared_product_and_the_others_keep_theirs() {
     all.overrule(json!({"product": mate("Mate", 700, 3)}));
     assert_eq!(prices(&all), [700, 700]);
 }
+
+#[test]
+#[ignore = "simulation"]
+fn one_operator_cannot_fill_so_many_slots_with_a_shared_product_that_its_price_is_stuck() {
+    let mut all = federation();
+    let slot = |id: &str, number: u32| json!({"machine_id": id, "slot": format!("S{number}"), "product_id": "mate", "capacity": 5});
+    for key in 100..110 {
+        let id = format!("big-{key}");
+        all.does(MALLORY, "machine.set", machine(&id, key, "south"));
+        all.does_all(MALLORY, "slot.set", (0..199).map(|it| slot(&id, it)));
+    }
+    let more = Vec::from_iter((0..11).map(|it| all.says(MALLORY, "slot.set", &slot("m1", it))));
+    assert_eq!([&more[0], &more[10]], ["", "slot.shared"]);
+    all.does(MALLORY, "slot.set", slot("big-100", 1));
+    all.does(OPERATOR, "slot.set", slot("m2", 0));
+    let mate = json!({"product": {"id": "mate", "name": "Mate", "price": {"price_sats": 1}}, "expected_version": 1});
+    all.does(OPERATOR, "product.set", mate);
+}

@@ -72,6 +72,9 @@ impl Action for SlotSet {
         ensure(self.capacity >= inside, || {
             precond(reason!("slot.capacity/below_stock", inside))
         })?;
+        if slot.product_id != *product {
+            catalogue::kept_prices::require_room(view, product, &machine.site)?;
+        }
         slot.product_id.clone_from(&self.product_id);
         slot.capacity = self.capacity;
         slot.price = prices::posted(view.state, &machine.site, product, view.time_ms)
