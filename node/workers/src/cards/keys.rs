@@ -136,7 +136,7 @@ impl Cards {
             KeyKind::Live | KeyKind::Test => {}
         }
         let is_open = (self.vault).ask(|kept, _| kept.vault.unsealed().map(drop));
-        is_open.await?;
+        (is_open.await).map_err(|_| invalid(t!("cards-vault-sealed")))?;
         let (stripe, explain) = (self.with_key(club, &key), |why: ProviderError| {
             refusal(&why.into())
         });

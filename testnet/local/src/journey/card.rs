@@ -59,7 +59,12 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     story.step("A month later her card is declined. She gets a link, and pays with another card");
     it.be_declined().await?;
     story.step("Her bank takes the first payment back, and Stripe pays out the rest");
-    it.dispute().await
+    let outcome = it.dispute().await?;
+    story.step("Alice has a term on the board, and the club reviews what she has made");
+    it.review().await?;
+    story.step("The server stops working for the club while its vault is sealed");
+    it.end_custody().await?;
+    Ok(outcome)
 }
 
 /// Pays on Stripe's own page.
@@ -141,12 +146,56 @@ impl<'a> Testbed<'a> {
             .await?;
         treasurer.press("Switch on card payments").await?;
         treasurer.shows("This is the publishable key").await?;
+        self.federation.vault("seal", "").await?;
+        treasurer.enter(&[("Secret key", KEY)]).await?;
+        treasurer.press("Switch on card payments").await?;
+        treasurer.shows("cannot keep the key").await?;
+        self.federation.vault("unseal", "").await?;
         treasurer
             .enter(&[("Secret key", &format!(" {KEY} "))])
             .await?;
         treasurer.press("Switch on card payments").await?;
         treasurer.shows("Card payments are on").await?;
         treasurer.close().await
+    }
+
+    async fn review(&self) -> Result<()> {
+        let (cli, key) = (
+            self.federation.cli(),
+            self.federation.dir().join("keys/alice.key"),
+        );
+        let as_alice = |line| format!("--key {} {line}", key.display());
+        cli.line("sites grant alpha alice --role operator").await?;
+        cli.line(&as_alice(
+            "club set alpha --bank-account DE02120300000000202051",
+        ))
+        .await?;
+        cli.line(&as_alice(
+            "members enrol alpha dora --plan full --name Dora --email dora@example.org",
+        ))
+        .await?;
+        cli.line("sites grant alpha alice --role member").await?;
+        let board = self.sign_in("operator", "desk/review").await?;
+        board.shows("Email address of Dora").await?;
+        board.check_page("card-review").await?;
+        board.close().await
+    }
+
+    async fn end_custody(&self) -> Result<()> {
+        let (federation, cli) = (&*self.federation, self.federation.cli());
+        let paths = federation.vault("list", "").await?;
+        ensure!(paths.contains("club/stripe/"), "{paths}");
+        federation.vault("seal", "").await?;
+        cli.line("club end-custody alpha alpha").await?;
+        // Nothing shows that the worker has tried in vain.
+        tokio::time::sleep(std::time::Duration::from_secs(2)).await;
+        federation.vault("unseal", "").await?;
+        cli.line("sites set alpha --name Fablab").await?;
+        until(LIMIT, "the deletion of Stripe's key", async || {
+            let paths = federation.vault("list", "").await?;
+            Ok((!paths.contains("club/stripe/")).then_some(()))
+        })
+        .await
     }
 
     async fn pay_and_save(&mut self) -> Result<()> {

@@ -52,6 +52,7 @@ cards-webhook-secret-hint = Stripe zeigt es neben dem Webhook. Es beginnt mit wh
 cards-webhook-secret-unknown = Das ist kein Signaturgeheimnis. Es beginnt mit whsec_.
 cards-webhook-saved = Das Geheimnis des Webhooks ist gespeichert.
 cards-connect-at = Dieser Server kann den Schlüssel des Vereins nicht verwahren. Verbinde Stripe unter
+cards-vault-sealed = Dieser Server kann den Schlüssel erst speichern, wenn sein Betreiber den Tresor geöffnet hat.
 cards-no-vault = Kartenzahlung braucht einen Server, der einen Tresor hat und die Daten des Vereins verwahrt.
 cards-operator-connects = Das Stripe-Konto verbindet und aktiviert jemand, der den Verein leitet, denn davon hängt ab, wohin das Geld geht.
 cards-node-lost = Der Server mit dem Stripe-Schlüssel ist weg. Niemand kann mit Karte zahlen und niemand wird gesperrt, bis du wieder einen Schlüssel eingibst oder die Kartenzahlung ausschaltest.

@@ -52,6 +52,7 @@ cards-webhook-secret-hint = Stripe shows it next to the webhook. It begins with 
 cards-webhook-secret-unknown = This is not a signing secret, which begins with whsec_.
 cards-webhook-saved = The webhook's secret is saved.
 cards-connect-at = This server cannot keep the club's key. Connect Stripe at
+cards-vault-sealed = This server cannot keep the key until its operator has unsealed its vault.
 cards-no-vault = Card payments need a server that has a vault, and that is one of the club's data custodians.
 cards-operator-connects = One of the club's operators connects the Stripe account and switches payments on, because that decides where the money goes.
 cards-node-lost = The server that had the Stripe key is gone. Nobody can pay by card or is locked out until you enter a key again, or switch card payments off.
