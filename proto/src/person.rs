@@ -315,6 +315,24 @@ mod tests {
     }
 
     #[test]
+    fn only_an_adult_can_take_a_guardians_address_as_their_own() {
+        let guardian_of = |born_on: &str| {
+            let details = PersonalDetails {
+                mail: "home@example.org".into(),
+                guardian_mail: "Home@example.org".into(),
+                born_on: born_on.into(),
+                ..Default::default()
+            };
+            let now = details.replacing(&Default::default(), 1_800_000_000_000);
+            now.guardian_mail
+        };
+        assert_eq!(
+            ["2001-03-04", "2020-03-04"].map(guardian_of),
+            ["", "Home@example.org"]
+        );
+    }
+
+    #[test]
     fn one_refusal_names_all_that_is_wrong() {
         let details = |mail: &str, born_on: &str, iban: &str| {
             PersonalDetails {

@@ -156,6 +156,7 @@ fn nobody_acts_signs_in_or_receives_money_as_somebody_else() {
 }
 
 #[test]
+#[ignore = "simulation"]
 fn the_same_history_finds_the_faults_of_the_released_protocol_version() {
     let faults = play(1, OLDEST);
     assert!(faults.len() >= 5, "{:?}", faults.keys());

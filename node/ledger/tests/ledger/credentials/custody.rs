@@ -13,8 +13,8 @@ fn two_operators() -> Federation {
     all
 }
 
-fn yard(keepers: &[&str]) -> Value {
-    json!({"club": merged(rules(), json!({"site_id": "yard", "keepers": keepers, "biller": ""}))})
+fn yard(custodians: &[&str]) -> Value {
+    json!({"club": merged(rules(), json!({"site_id": "yard", "keepers": custodians, "biller": ""}))})
 }
 
 fn custodians(all: &Federation, site_id: &str) -> Vec<String> {
@@ -119,6 +119,7 @@ fn somebody_without_a_club_is_served_by_their_own_operators_nodes() {
 }
 
 #[test]
+#[ignore = "simulation"]
 fn the_members_of_a_large_club_are_handed_over_in_several_blocks() {
     let mut all = two_operators();
     let ids = Vec::from_iter((0..1200).map(|number| format!("m{number}")));

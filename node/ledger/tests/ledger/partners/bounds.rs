@@ -276,13 +276,13 @@ fn a_closed_site_refuses_a_guests_fob_before_her_role_is_gone() {
         crate::fobs::give(&mut south, OPERATOR, "s0", "north-g95", 1),
         ""
     );
-    let knock = crate::clubs::merged(
+    let request = crate::clubs::merged(
         crate::fobs::id(1),
         json!({"machine_id": "gate", "nonce": 5}),
     );
     // The answer to her fob, and whether the last list has it.
     let lets_in = |all: &mut Federation| {
-        all.does(100, "door.knock", knock.clone());
+        all.does(100, "door.knock", request.clone());
         let events = || all.emitted.iter().rev().filter_map(|it| it.event.as_ref());
         let opens = events().find_map(|it| match it {
             Event::Door(order) => Some(order.verdict() == Verdict::Open),
