@@ -53,6 +53,22 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     story.step("The founder signs in with his browser's own key, and withdraws his consent");
     withdraw(&board, &page, &home).await?;
 
+    story.step("The wiki insists that he signs in again, which he does with his key file");
+    let key_file = std::path::absolute(federation.dir().join("keys/operator.key"))?;
+    let callback = Wiki::url(port, "callback");
+    let request = format!(
+        "{home}sso/alpha/authorize?client_id={}&redirect_uri={callback}&response_type=code\
+         &scope=openid&prompt=login&code_challenge_method=S256&code_challenge={}",
+        client.id,
+        "A".repeat(43)
+    );
+    board.open(&request).await?;
+    board.shows("Wiki asks you to sign in again").await?;
+    board.check_page("sso-again").await?;
+    let file = [("Key file", &*key_file.to_string_lossy())];
+    (board.dialog("Use a key file", &file, "Use this file")).await?;
+    board.shows("will learn this about you").await?;
+
     story.step("Carla is banned, and the wiki logs her out at once");
     federation.cli().line("members end carla --ban").await?;
     carla
