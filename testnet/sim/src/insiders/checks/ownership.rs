@@ -30,7 +30,7 @@ const QUEUES: [&str; 5] = ["-deadline", "-due", "-expiry", "-review", "-at"];
 
 /// Tables whose keys are their owner and then any name, which may happen to be an honest id.
 const FREELY_NAMED: &str = "dues-transfer bank-booking book-line book-day book-attachment book-moved \
-    sale api-key calendar-feed";
+    sale api-key calendar-feed member-counted";
 
 /// Tables whose rows say inside whom they concern. The checks of money watch a contract's shares.
 const NAMED_INSIDE: &str = "contract fob mail";
@@ -307,4 +307,15 @@ fn is_misled(block: &Block<'_>, key: &[u8]) -> bool {
         .iter()
         .any(|act| Side::Hostile.is_named_in(&act.encoded));
     table(key) == "site-role" && names(Side::Hostile, key) && !is_meant
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_members_daily_count_at_an_honest_club_is_her_own() {
+        let key = b"member-counted/eve/tool-lock/north";
+        assert!(names(Side::Hostile, key) && !names(Side::Honest, key));
+    }
 }
