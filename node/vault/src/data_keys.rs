@@ -135,12 +135,8 @@ fn wraps_for(
         given().any(|wrap| wrap.node == own.node)
             && !given().any(|wrap| (&wrap.node, wrap.generation) == (&it.node, it.generation))
     };
-    Vec::from_iter(
-        lacking
-            .iter()
-            .filter(lacks)
-            .filter_map(|it| sealed::wrap(key, it)),
-    )
+    let lacking = lacking.iter().filter(lacks);
+    lacking.filter_map(|it| sealed::wrap(key, it)).collect()
 }
 
 fn share(member_id: &MemberId, version: u64, wrap: Option<WrappedKey>) -> SharedKey {
@@ -280,15 +276,17 @@ impl DataKeys {
     ) -> Vec<SharedKey> {
         let (id, mut shares) = (&person.member_id, Vec::new());
         self.earlier_keys.remove(id);
+        let former_name = before.members.get(id).map(|(node, _)| node);
+        let is_own = |wrap: &WrappedKey| wrap.node == own.node || Some(&wrap.node) == former_name;
         for (key, it, _) in before.earlier(person) {
-            let wraps = wraps_for(lacking, own, it.details.as_ref(), &key);
+            if !it.details.iter().flat_map(|it| &it.wraps).any(is_own) {
+                continue;
+            }
+            for wrap in wraps_for(lacking, own, it.details.as_ref(), &key) {
+                shares.push(share(id, it.version, Some(wrap)));
+            }
             let kept = self.earlier_keys.entry(id.clone()).or_default();
             kept.push(hex::encode(key).into());
-            shares.extend(
-                wraps
-                    .into_iter()
-                    .map(|wrap| share(id, it.version, Some(wrap))),
-            );
         }
         shares
     }

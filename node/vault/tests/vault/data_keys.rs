@@ -1,7 +1,7 @@
 //! Personal data opens as long as the ledger says so, and never afterwards.
 
 use dctrl_auth::sealed;
-use dctrl_proto::v1::{DataKeeper, EarlierDetails, Person, PersonalDetails};
+use dctrl_proto::v1::{DataKeeper, EarlierDetails, Person, PersonalDetails, WrappedKey};
 use dctrl_vault::Custody;
 use tempfile::TempDir;
 
@@ -116,7 +116,7 @@ fn what_is_copied_into_another_record_is_neither_opened_nor_handed_on() {
 }
 
 #[test]
-fn an_earlier_version_is_handed_on_although_the_present_one_is_for_another_node() {
+fn an_earlier_version_is_handed_on_by_itself_and_destroyed_after_the_handover() {
     let (mut node, mut other) = (Node::new(), Node::new());
     other.ledger.custodian.node = "bravo".into();
     let earlier = vec![EarlierDetails {
@@ -131,6 +131,15 @@ fn an_earlier_version_is_handed_on_although_the_present_one_is_for_another_node(
     };
     node.ledger.persons = vec![(person, vec![other.ledger.custodian])];
     assert_eq!(node.turn(), 1);
+    // A wrap that only names the node shows whether it has kept the key.
+    for name in ["charlie", "alpha"] {
+        let details = node.ledger.persons[0].0.earlier[0].details.as_mut();
+        details.unwrap().wraps = vec![WrappedKey {
+            node: name.into(),
+            ..Default::default()
+        }];
+        assert_eq!(node.turn(), 0, "{name}");
+    }
 }
 
 #[test]

@@ -187,9 +187,8 @@ pub(crate) fn ask_renewal(scope: &mut Scope<'_>, node: &str) {
 pub(crate) fn settle(scope: &mut Scope<'_>, mut person: Person) {
     if let Some(details) = &person.details {
         let named = of_member(scope, &person.member_id);
-        person.handover = details
-            .wraps
-            .iter()
+        let earlier = person.earlier.iter().flat_map(|it| &it.details);
+        person.handover = (earlier.chain([details]).flat_map(|it| &it.wraps))
             .any(|wrap| !is_among(&named, &wrap.node));
         persons::save(scope, &person);
     }
@@ -200,8 +199,10 @@ pub(crate) fn is_among(named: &[DataKeeper], node: &str) -> bool {
 }
 
 /// Ends it. A wrap alone would not do for that: its vault may be gone, or it may be junk.
-pub(super) fn take_over(scope: &mut Scope<'_>, mut person: Person, named: &[DataKeeper]) {
+pub(super) fn take_over(scope: &mut Scope<'_>, mut person: Person, by: &str, named: &[DataKeeper]) {
+    // An earlier version that it lacks begins another handover when it is shared.
     let earlier = person.earlier.iter_mut().flat_map(|it| &mut it.details);
+    let earlier = earlier.filter(|it| it.wraps.iter().any(|wrap| wrap.node == by));
     for details in earlier.chain(&mut person.details) {
         drop_former(scope, &mut details.wraps, named);
     }

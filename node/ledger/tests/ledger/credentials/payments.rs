@@ -164,3 +164,26 @@ fn earlier_details_are_handed_over_although_the_present_ones_are_for_the_new_cus
     all.does(NODES[0], "person.share", share);
     assert!(!lacks(&all));
 }
+
+#[test]
+fn a_former_custodian_keeps_earlier_details_exactly_until_the_new_one_has_them() {
+    let mut all = club();
+    all.save_details(BOB, "bob", details(1, 1));
+    let version = query::person(&all.state, &"bob".into()).version;
+    all.set_club(json!({"keepers": ["node-2"]}));
+    all.save_details(BOB, "bob", merged(details(1, 2), sealed(&[2])));
+    let holders_after_takeover = |all: &mut Federation| {
+        let version = query::person(&all.state, &"bob".into()).version;
+        let share = json!({"member_id": "bob", "version": version});
+        all.does(NODES[2], "person.share", json!({"shares": [share]}));
+        let mut person = query::person(&all.state, &"bob".into());
+        assert!(!person.handover);
+        let wraps = person.earlier.pop().unwrap().details.unwrap().wraps;
+        Vec::from_iter(wraps.into_iter().map(|it| it.node))
+    };
+    assert!(holders_after_takeover(&mut all).contains(&"node-0".to_owned()));
+    let share = json!({"member_id": "bob", "version": version, "wrap": sealed(&[2])["wraps"][0]});
+    all.does(NODES[0], "person.share", json!({"shares": [share]}));
+    all.save_details(BOB, "bob", merged(details(1, 2), sealed(&[2])));
+    assert_eq!(holders_after_takeover(&mut all), ["node-2"]);
+}

@@ -101,7 +101,7 @@ pub(crate) fn keep_sealed(
             version: before.version + 1,
             details: Some(details),
             bounced: false,
-            handover: false,
+            handover: before.handover && !before.earlier.is_empty(),
             is_mail_stopped,
             saved_ms,
             ..before

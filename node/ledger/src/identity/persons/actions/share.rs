@@ -42,7 +42,7 @@ impl Action for PersonShare {
                     && was_given(&details.wraps)
                 {
                     custodians::add_wrap(&mut details.wraps, wrap, &named);
-                    persons::save(scope, &person);
+                    custodians::settle(scope, person);
                 }
                 continue;
             }
@@ -50,7 +50,7 @@ impl Action for PersonShare {
                 continue;
             }
             if share.wrap.is_none() && person.handover && custodians::is_among(&named, &by) {
-                custodians::take_over(scope, person, &named);
+                custodians::take_over(scope, person, &by, &named);
             } else if let Some(wrap) = &share.wrap
                 && let Some(details) = &mut person.details
             {
