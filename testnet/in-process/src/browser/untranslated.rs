@@ -20,8 +20,10 @@ thread_local! {
 fn words(text: &str) -> impl Iterator<Item = String> {
     let is_plain =
         |word: &&str| word.len() > 1 && word.bytes().all(|byte| byte.is_ascii_alphabetic());
+    // Now and then, a random id has no digit.
+    let is_id = |word: &str| word.len() >= 8 && word.bytes().all(|byte| byte.is_ascii_hexdigit());
     text.split(|sign: char| !sign.is_alphanumeric())
-        .filter(is_plain)
+        .filter(move |word| is_plain(word) && !is_id(word))
         .map(str::to_lowercase)
 }
 
@@ -74,7 +76,7 @@ mod tests {
     #[test]
     fn plain_words_are_found_unless_the_test_has_typed_them() {
         typed("Nina Neumann");
-        let page = r#"<html lang="en-xa"><h1>Ĥéļļó, Nina</h1><p>Ţáķé <b>it</b></p><nav aria-label="Menu"><code>dctrl help</code></nav></html>"#;
+        let page = r#"<html lang="en-xa"><h1>Ĥéļļó, Nina</h1><p>Ţáķé <b>it</b></p><p>ecfddcea</p><nav aria-label="Menu"><code>dctrl help</code></nav></html>"#;
         assert_eq!(
             Vec::from_iter(find(&super::super::dom::parse(page, true))),
             ["Menu", "it"]
