@@ -256,6 +256,7 @@ impl Ownership {
         let is_tool_user = block.acts.iter().all(|act| act.key == cast::key("eve"))
             && allows(TOOL_USE, block, key);
         let is_excused = is_party
+            || is_own_logout(block, key)
             || is_tool_user
             || is_veto
             || is_own_vote
@@ -291,6 +292,12 @@ impl Ownership {
         }
         !is_own
     }
+}
+
+/// Whether a club logs somebody out of its own application, as it must when they have left it.
+fn is_own_logout(block: &Block<'_>, key: &[u8]) -> bool {
+    let site_id = key.split(|byte| *byte == b'/').nth(1).unwrap_or_default();
+    allows(&[("sso.end", "sso-consent")], block, key) && Side::Hostile.is_named_in(site_id)
 }
 
 /// A machine's row, without the nodes' votes on whether it is still there.
