@@ -77,10 +77,21 @@ static REVIEWS: Queue = Queue {
     operator_of: Some(shares::of_member),
     fire: |scope, id| {
         // A review reads the club, the household and its open invoices, often without changing them.
-        scope.meter().declare(150);
-        review(scope, &id.into());
+        let id = id.into();
+        if scope.has(dctrl_proto::protocol_version::Change::DeclaredCosts) {
+            scope.meter().declare(150 * household_size(scope, &id));
+        }
+        review(scope, &id);
     },
 };
+
+/// How many people are billed together with a member, including them.
+fn household_size(state: &dyn StateRead, id: &MemberId) -> u64 {
+    let find = |id: &MemberId| club_records::membership(state, id).unwrap_or_default();
+    let own = find(id);
+    let payer_id = own.terms.unwrap_or_default().payer_id;
+    1 + (own.family.len() + find(&payer_id).family.len()) as u64
+}
 
 /// A day that the ledger has written.
 pub(crate) fn day(written: &str) -> Day {
