@@ -52,6 +52,14 @@ fn a_hostile_operator_harms_nobody_in_either_version_or_across_the_upgrade() {
 }
 
 #[test]
+fn seeds_that_have_found_something_find_nothing_now() {
+    let world = Insiders::new(NEWEST).unwrap();
+    for seed in [9_151_741, 9_161_249, 9_162_386, 9_162_989] {
+        assert_eq!(world.play(seed).violations, [], "seed {seed}");
+    }
+}
+
+#[test]
 fn the_same_seed_tells_the_same_story_twice() {
     let world = Insiders::new(NEWEST).unwrap();
     assert_eq!(world.play(3), Insiders::new(NEWEST).unwrap().play(3));

@@ -22,7 +22,7 @@ const BOOKKEEPING: &str = "meta receipt request forgotten cursor index index-tot
     erasure-round dispatch provisional provisional-by-payment provisional-sum provisional-carried \
     provisional-counted withheld-link \
     payout-consolidation partner-visitors mail-news-end fob-site api-keys-changed last-revocation \
-    tool-pass tool-review-member tool-review-pass tool-review-site";
+    tool-pass tool-review-member tool-review-pass tool-review-site site-former-machine";
 
 /// How the names of tables end that say when something is looked at next. Their keys often name
 /// nobody, so only a change of a row that names the honest side alone is a fault.
@@ -146,9 +146,10 @@ pub(super) fn table(key: &[u8]) -> &str {
 /// Whether a key names one of a side's ids. A time at its start is skipped, since it could spell one.
 fn names(side: Side, key: &[u8]) -> bool {
     let rest = key.get(table(key).len() + 1..).unwrap_or_default();
-    // A club names its own categories of income and expense.
-    let is_category = table(key) == "site-balance" && key.windows(7).any(|part| part == b":other:");
-    if is_category || lists(FREELY_NAMED, key) {
+    // A club names its own bank accounts, and its categories of income and expense.
+    let has = |word: &[u8]| key.windows(word.len()).any(|part| part == word);
+    let is_own_name = table(key) == "site-balance" && (has(b":other:") || has(b":bank:"));
+    if is_own_name || lists(FREELY_NAMED, key) {
         return rest
             .split(|byte| *byte == b'/')
             .take(1)
