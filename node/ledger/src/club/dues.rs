@@ -78,9 +78,12 @@ static REVIEWS: Queue = Queue {
     fire: |scope, id| {
         // A review reads the club, the household and its open invoices, often without changing them.
         let id = id.into();
-        if scope.has(dctrl_proto::protocol_version::Change::DeclaredCosts) {
-            scope.meter().declare(150 * household_size(scope, &id));
-        }
+        // Version 3 counts every read, so it must not look the household up.
+        let size = match scope.has(dctrl_proto::protocol_version::Change::DeclaredCosts) {
+            true => household_size(scope, &id),
+            false => 1,
+        };
+        scope.meter().declare(150 * size);
         review(scope, &id);
     },
 };
