@@ -39,6 +39,7 @@ pub mod genesis;
 mod id;
 mod json;
 pub mod lightning;
+mod club_record;
 pub mod member_fields;
 pub mod member_key;
 pub mod membership;

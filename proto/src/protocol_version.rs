@@ -59,6 +59,8 @@ changes! {
     4 ClosingIsImmediate: "A club that closes to a partner refuses its guests' fobs at once."
     4 NoHoldOnOthers: "A club changes the price of a shared product for itself, goods in transit do not keep a site, and a handover moves all quotas."
     4 PartnerHistoryEnds: "Only the newest messages exchanged with a partner are kept, and a former partner can send few."
+    4 TextsStayInPlace: "An encrypted text is accepted only in the club and the field for which it was encrypted."
+    4 DataStaysWithClub: "A club's records about a member and its files are under the club's keys. Erasure waits for a debt, and keeps a ban."
 }
 
 impl Change {

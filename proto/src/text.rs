@@ -4,7 +4,8 @@
 //! inside a longer text, such as `cash paid in: [encrypted:…]`. It has the form
 //! `[encrypted:KEY:DATA]`. `KEY` is the id of a [`TextKey`]. `DATA` is URL-safe base64 of a
 //! [`commitment`] to the text and a padded [`TextContent`](crate::v1::TextContent) under
-//! AES-256-GCM. Nothing here holds a key; `dctrl_auth::text_cipher` encrypts and decrypts.
+//! AES-256-GCM, followed by the [tag](TextField::tag) of the field that it is for, if it is for one.
+//! Nothing here holds a key; `dctrl_auth::text_cipher` encrypts and decrypts.
 
 use std::fmt;
 
@@ -23,7 +24,13 @@ pub const NOT_FOR_READER: &str = "[encrypted]";
 /// A reply has this metadata if another node could have decrypted more of it.
 pub const ELSEWHERE_HEADER: &str = "dctrl-ask-custodian";
 
-const START: &str = "[encrypted:";
+/// How an encrypted text begins.
+pub const START: &str = "[encrypted:";
+/// The content is padded to a multiple of this, which hides the exact length of short texts.
+pub const PADDING_BYTES: usize = 32;
+
+const AUTHENTICATION_BYTES: usize = 16;
+const FIELD_TAG_BYTES: usize = 4;
 const ELSEWHERE: &str = "[encrypted: read it at ";
 const KEY_ID_DIGITS: usize = 16;
 const COMMITMENT_BYTES: usize = 32;
@@ -44,6 +51,13 @@ impl TextField {
     #[must_use]
     pub fn is_private(&self) -> bool {
         matches!(self.privacy, Privacy::Personal | Privacy::Group)
+    }
+
+    /// Binds a ciphertext to this field. Everybody can read it, and changing it spoils the text.
+    #[must_use]
+    pub fn tag(&self) -> Vec<u8> {
+        let names = [self.message.as_bytes(), self.name.as_bytes()];
+        digest(&SHA256, &parts(b"dctrl/text-field/1\0", &names)).as_ref()[..FIELD_TAG_BYTES].to_vec()
     }
 }
 
@@ -80,7 +94,7 @@ pub struct Encrypted {
     pub key_id: String,
     /// See [`commitment`].
     pub commitment: [u8; COMMITMENT_BYTES],
-    /// The ciphertext, including its authentication tag.
+    /// The ciphertext, including its authentication tag and the tag of its field.
     pub ciphertext: Vec<u8>,
 }
 
@@ -103,6 +117,15 @@ impl Encrypted {
             commitment: *commitment,
             ciphertext: ciphertext.to_vec(),
         })
+    }
+
+    /// The ciphertext proper, and the [`TextField::tag`]. That is empty for the name of a group, for
+    /// a text that was encrypted where it is stored, and before protocol version 4.
+    #[must_use]
+    pub fn split(&self) -> (&[u8], &[u8]) {
+        let length = self.ciphertext.len();
+        let has_tag = length % PADDING_BYTES == AUTHENTICATION_BYTES + FIELD_TAG_BYTES;
+        (self.ciphertext).split_at(length - if has_tag { FIELD_TAG_BYTES } else { 0 })
     }
 
     /// Whether this is the text that was encrypted. That can be checked without the key.
@@ -133,6 +156,14 @@ pub fn commitment(salt: &[u8], text: &str) -> [u8; COMMITMENT_BYTES] {
 #[must_use]
 pub fn is_encrypted(text: &str) -> bool {
     Encrypted::parse(text).is_some()
+}
+
+/// Whether any part of a text is encrypted.
+#[must_use]
+pub fn has_encrypted(text: &str) -> bool {
+    let mut rest = text.to_owned();
+    replace(&mut rest, |_| String::new());
+    rest != text
 }
 
 /// Whether a text still has to be encrypted.

@@ -10,7 +10,8 @@ use dctrl_ledger::{StateRead, query};
 use dctrl_proto::refusal::look_up_recorded;
 use dctrl_proto::text::{self, ERASED, Encrypted, NOT_FOR_READER, Texts};
 use dctrl_proto::v1::{
-    ContractTerms, ContractVersion, GetReportRequest, Refusal, Report, TextContent, TextKey,
+    ClubRecord, ContractTerms, ContractVersion, GetReportRequest, Person, PersonalDetails, Refusal,
+    Report, SiteId, TextContent, TextKey,
     TextReaders,
 };
 use prost::Message;
@@ -51,6 +52,50 @@ impl<'s> Decryptor<'s> {
     /// # Errors
     /// The note that the reader sees instead.
     pub fn content(&self, encrypted: &Encrypted) -> Result<TextContent, String> {
+        self.content_if(encrypted, |key, readers| {
+            self.viewer.may_read(self.state, key, readers, encrypted)
+        })
+    }
+
+    /// One part of a club's record, whoever reads. It is empty once it is erased, and `None` if this
+    /// node lacks the key.
+    #[must_use]
+    pub fn club_part(&self, record: &ClubRecord, text: &str) -> Option<PersonalDetails> {
+        let Some(encrypted) = Encrypted::parse(text) else {
+            return Some(PersonalDetails::default());
+        };
+        // A custodian could put another club's text into the record of one of its own members.
+        let owners = query::club_record_uses(record).map(|it| it.owner);
+        let is_own = |key: &TextKey, readers: &TextReaders| {
+            readers.only_board && owners.contains(&key.owner())
+        };
+        match self.content_if(&encrypted, is_own) {
+            Ok(content) => PersonalDetails::from_text(&content.text),
+            Err(note) => (note == ERASED).then(PersonalDetails::default),
+        }
+    }
+
+    /// A club's entries about a member, for the present version of their details.
+    #[must_use]
+    pub fn club_entries(&self, person: &Person, record: &ClubRecord) -> Option<PersonalDetails> {
+        let mut entries = self.club_part(record, &record.entries)?;
+        if record.version != person.version {
+            entries.before_import.clear();
+        }
+        Some(entries)
+    }
+
+    /// Adds those to details that the vault has opened. The caller removes what its reader may not see.
+    pub fn add_club_record(&self, person: &Person, site_id: &SiteId, details: &mut PersonalDetails) {
+        let record = query::club_record(self.state, &person.member_id, site_id);
+        details.add_entries(self.club_entries(person, &record).unwrap_or_default());
+    }
+
+    fn content_if(
+        &self,
+        encrypted: &Encrypted,
+        may_read: impl Fn(&TextKey, &TextReaders) -> bool,
+    ) -> Result<TextContent, String> {
         let mut keys = self.keys.borrow_mut();
         if !keys.contains_key(&encrypted.key_id) {
             let key = query::text_key(self.state, &encrypted.key_id).ok_or(ERASED)?;
@@ -70,13 +115,9 @@ impl<'s> Decryptor<'s> {
                 text::elsewhere(&holders)
             });
         };
-        let may_read = |content: &TextContent| {
-            let readers = content.readers.clone().unwrap_or_default();
-            self.viewer.may_read(self.state, key, &readers, encrypted)
-        };
         cipher
             .decrypt(encrypted)
-            .filter(may_read)
+            .filter(|it| may_read(key, &it.readers.clone().unwrap_or_default()))
             .ok_or_else(|| NOT_FOR_READER.to_owned())
     }
 
@@ -163,9 +204,9 @@ impl<'s> Decryptor<'s> {
                 .as_ref()
                 .filter(|_| knows)
                 .and_then(|keyring| keyring.cipher(key));
-            let cipher = cipher.ok_or_else(|| crate::encrypt::not_here(&choice))?;
+            let cipher = cipher.ok_or_else(|| crate::encrypt::not_here(&choice.custodians))?;
             request.group = cipher
-                .encrypt(&request.group, &TextReaders::default(), &[])
+                .encrypt(&request.group, &TextReaders::default(), &[], &[])
                 .0
                 .to_string();
         }

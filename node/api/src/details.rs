@@ -1,14 +1,20 @@
 //! Personal data in answers. It takes a key's token, even if everybody may read all else.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
+use dctrl_auth::text_cipher::Keyring;
+use dctrl_ledger::personal::Viewer;
 use dctrl_ledger::{StateRead, query};
+use dctrl_proto::protocol_version::Change;
+use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    CallerReply, MemberEvent, MemberId, MembershipView, PersonalDetails, Refusal, RefusalCode,
+    CallerReply, MemberEvent, MemberId, MembershipView, Person, PersonalDetails, Refusal,
+    RefusalCode, SiteId,
 };
 use tonic::metadata::MetadataMap;
 
-use crate::{Details, Gateway, asker::Asker};
+use crate::{Decryptor, Details, Gateway, asker::Asker};
 
 /// The scope that a narrowed token needs.
 pub(crate) const SCOPE: &str = "person";
@@ -17,6 +23,7 @@ pub(crate) const SCOPE: &str = "person";
 pub(crate) struct Wish {
     asker: Asker,
     open: Option<Details>,
+    keyring: Option<Arc<Keyring>>,
 }
 
 impl Wish {
@@ -44,6 +51,7 @@ impl Wish {
         Ok(Self {
             asker,
             open: gateway.details.clone(),
+            keyring: gateway.keyring(),
         })
     }
 
@@ -85,20 +93,51 @@ impl Wish {
         })
     }
 
+    /// The names and addresses that clubs keep with a member's invoices, as far as the asker may know.
+    pub(crate) fn addressees(
+        &self,
+        state: &dyn StateRead,
+        id: &MemberId,
+    ) -> Result<BTreeMap<SiteId, PersonalDetails>, Refusal> {
+        let caller = self.asker.caller(state)?;
+        let is_own = caller.principal == format!("member/{id}");
+        let decryptor = Decryptor::new(state, self.keyring.clone(), Viewer::default());
+        let records = query::club_records_of(state, id).into_iter();
+        Ok(records
+            .filter(|it| !it.addressees.is_empty())
+            .filter(|it| is_own || query::may_at(&caller, Permission::Read, &it.site_id))
+            .filter_map(|it| Some((it.site_id.clone(), decryptor.club_part(&it, &it.addressees)?)))
+            .collect())
+    }
+
     /// What the asker may see of the details that the vault has opened.
     fn narrow(
         &self,
-        state: &dyn StateRead,
+        decryptor: &Decryptor<'_>,
         caller: &CallerReply,
-        id: &MemberId,
+        person: &Person,
         mut all: PersonalDetails,
     ) -> PersonalDetails {
         if let Asker::Program(key) = &self.asker {
             return key.narrow(all);
         }
-        if all.values.len() + all.club_values.len() > 0 {
-            let (fields, is_for_staff) = query::member_fields(state, caller, id);
-            all.settle_values(&fields, is_for_staff);
+        let club = query::details_club(decryptor.state, &person.member_id);
+        let is_for_staff = query::may_at(caller, Permission::Read, &club.site_id);
+        // Until the club's entries are split off, this key would open them.
+        let mut own_part = PersonalDetails {
+            values: all.club_values.clone(),
+            ..PersonalDetails::default()
+        };
+        own_part.drop_entries(&club.fields);
+        if own_part.values != all.club_values
+            && Change::DataStaysWithClub.is_in(query::meta(decryptor.state).rules)
+        {
+            all.club_key.clear();
+        }
+        decryptor.add_club_record(person, &club.site_id, &mut all);
+        all.settle_values(&club.fields, is_for_staff);
+        if !is_for_staff {
+            all.before_import.clear();
         }
         all
     }
@@ -155,17 +194,12 @@ impl Wish {
             .map(|open| open(caller.principal.clone(), persons))
         {
             Some(Ok(opened)) => {
-                for (view, details) in wanted
-                    .into_iter()
-                    .zip(opened)
-                    .filter(|(_, one)| one.is_some())
-                {
-                    let id = view
-                        .person
-                        .as_ref()
-                        .map_or(const { &MemberId::NONE }, |it| &it.member_id);
-                    let details = details.map(|all| self.narrow(state, &caller, id, all));
-                    (view.details, view.withheld) = (details, String::new());
+                let decryptor = Decryptor::new(state, self.keyring.clone(), Viewer::default());
+                for (view, details) in wanted.into_iter().zip(opened) {
+                    if let (Some(all), Some(person)) = (details, &view.person) {
+                        view.details = Some(self.narrow(&decryptor, &caller, person, all));
+                        view.withheld.clear();
+                    }
                 }
             }
             Some(Err(refusal)) => {

@@ -7,6 +7,7 @@ use dctrl_ledger::StateRead;
 use dctrl_ledger::personal::{self, ActionTexts, TextUse, Viewer};
 use dctrl_ledger::query::{self, ClearText, KeyChoice};
 use dctrl_proto::action::{self, Description};
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::text::{self, Encrypted, Privacy, TextField};
 use dctrl_proto::v1::{
     ActionBody, DataKeeper, EncryptTextsReply, EncryptedRow, EncryptedText, Refusal, RefusalCode,
@@ -22,12 +23,12 @@ pub(crate) const NOT_HERE: &str = "text.custodian";
 pub(crate) const NOT_YET: &str = "text.key";
 
 /// Sends the caller to the club's data custodians.
-pub(crate) fn not_here(choice: &KeyChoice) -> Refusal {
+pub(crate) fn not_here(custodians: &[DataKeeper]) -> Refusal {
     let place = |one: &DataKeeper| match one.pages_url.as_str() {
         "" => format!("the node {}", one.node),
         url => format!("the node {} ({url})", one.node),
     };
-    let places: Vec<String> = choice.custodians.iter().map(place).collect();
+    let places: Vec<String> = custodians.iter().map(place).collect();
     let message = format!(
         "This involves personal data, which only the club's data custodians handle. Do it at {}. If you are there already, its operator has to unseal its vault.",
         places.join(" or ")
@@ -87,7 +88,7 @@ impl<'s> Encryptor<'s> {
         let Some(keyring) = self.keyring.as_ref().filter(|_| is_named) else {
             let needs_custodian = choice.club.is_some() && !choice.custodians.is_empty();
             return if needs_custodian {
-                Err(not_here(choice))
+                Err(not_here(&choice.custodians))
             } else {
                 Ok(None)
             };
@@ -110,27 +111,27 @@ impl<'s> Encryptor<'s> {
         Ok(Some(cipher))
     }
 
-    /// Group names get no context, so that the ledger can compare them.
+    /// Group names get no context and no field, so that the ledger can compare them.
     fn encrypt(
         &mut self,
         usage: &TextUse,
         text: &str,
         context: &[u8],
+        field: Option<&TextField>,
     ) -> Result<Option<(Encrypted, Vec<u8>)>, Refusal> {
-        let context = if usage.owner.kind() == TextKeyKind::Groups {
-            &[]
-        } else {
-            context
-        };
+        let is_group = usage.owner.kind() == TextKeyKind::Groups;
+        let context = if is_group { &[] } else { context };
+        let is_bound = !is_group && Change::TextsStayInPlace.is_in(query::meta(self.state).rules);
+        let tag = field.filter(|_| is_bound).map(TextField::tag);
         Ok(self
             .cipher(&usage.owner)?
-            .map(|cipher| cipher.encrypt(text, &usage.readers, context)))
+            .map(|cipher| cipher.encrypt(text, &usage.readers, context, &tag.unwrap_or_default())))
     }
 
     /// The replacements for texts that are stored in clear. One that cannot be encrypted now is left out.
     pub(crate) fn stored(&mut self, texts: &[ClearText]) -> Vec<EncryptedRow> {
         let replace = |one: &ClearText| {
-            let (encrypted, salt) = self.encrypt(&one.usage, &one.text, &one.row).ok()??;
+            let (encrypted, salt) = self.encrypt(&one.usage, &one.text, &one.row, None).ok()??;
             let text = EncryptedText {
                 position: one.position,
                 encrypted: encrypted.to_string(),
@@ -276,7 +277,7 @@ impl Draft<'_> {
         let Some((usage, spelt)) = usage else {
             return Ok(());
         };
-        let Some((encrypted, salt)) = encryptor.encrypt(&usage, &spelt, &self.context)? else {
+        let Some((encrypted, salt)) = encryptor.encrypt(&usage, &spelt, &self.context, Some(field))? else {
             return Ok(());
         };
         if text::is_withheld(text) {

@@ -28,6 +28,7 @@ pub use unfit::Unfit;
 
 use std::io::{self, Read};
 
+use dctrl_auth::file_key::FileKey;
 use ring::digest::{self, SHA256};
 
 /// The longest file. One is held in memory while it is examined or put.
@@ -38,6 +39,39 @@ const READ_BYTES: usize = 64 << 10;
 
 /// The SHA-256 of a file, as `sha256sum` prints it.
 pub type Digest = [u8; 32];
+
+/// A file on the shelf, with its key if it is encrypted.
+#[derive(Clone, Copy)]
+pub struct Blob {
+    /// Of the bytes as they are stored.
+    pub digest: Digest,
+    /// What decrypts them.
+    pub key: Option<FileKey>,
+}
+
+impl Blob {
+    /// Like [`Shelf::piece`], but decrypted.
+    ///
+    /// # Errors
+    /// The same.
+    pub fn piece(&self, shelf: &Shelf, offset: u64, bytes_max: usize) -> io::Result<Vec<u8>> {
+        let mut bytes = shelf.piece(&self.digest, offset, bytes_max)?;
+        apply(self.key, offset, &mut bytes);
+        Ok(bytes)
+    }
+}
+
+impl From<Digest> for Blob {
+    fn from(digest: Digest) -> Self {
+        Self { digest, key: None }
+    }
+}
+
+fn apply(key: Option<FileKey>, offset: u64, bytes: &mut [u8]) {
+    if let Some(key) = key {
+        key.apply(offset, bytes);
+    }
+}
 
 /// The digest under which `bytes` are kept.
 #[must_use]

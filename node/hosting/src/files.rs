@@ -2,14 +2,15 @@
 
 use std::{collections::BTreeSet, sync::PoisonError, time::Duration};
 
-use crate::blobs::{BYTES_MAX, Digest, ServeError, Shelf};
+use crate::blobs::{BYTES_MAX, Blob, ServeError, Shelf, digest_of};
 use axum::{
     http::{HeaderMap, Method},
     response::Response,
 };
-use dctrl_api::Who;
+use dctrl_api::{Decryptor, Who};
+use dctrl_auth::file_key::FileKey;
 use dctrl_host::clock::now_ms;
-use dctrl_ledger::{StateRead, audience::Reader, query};
+use dctrl_ledger::{StateRead, audience::Reader, personal::Viewer, query};
 use dctrl_proto::{
     action::Payload,
     status::from_status,
@@ -32,6 +33,17 @@ const UNNAMED_BYTES_MAX: u64 = 512 << 20;
 pub(crate) const UPLOAD_TIMEOUT: Duration = Duration::from_secs(15 * 60);
 /// For each of its pieces.
 const PIECE_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// What a node does to an upload, besides taking the metadata out of a picture.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Treatment {
+    /// Nothing.
+    None,
+    /// It has to be a picture, and is scaled down to so many pixels.
+    Shrink(u32),
+    /// It is encrypted, if its site is in a club.
+    Encrypt,
+}
 
 /// The URL path at which a node serves a file.
 #[must_use]
@@ -81,9 +93,14 @@ impl Hosting {
         who: &Who,
         mut pieces: Streaming<FilePiece>,
     ) -> Result<FilePut, Refusal> {
-        let FilePiece { file, mut bytes } = next(&mut pieces).await?.unwrap_or_default();
-        let FileName { site_id, name } = file.unwrap_or_default();
+        let first = next(&mut pieces).await?.unwrap_or_default();
+        let (FileName { site_id, name }, mut bytes) = (first.file.unwrap_or_default(), first.bytes);
         require_uploader(who, &site_id)?;
+        let treatment = match first.encrypt {
+            true => Treatment::Encrypt,
+            false => Treatment::None,
+        };
+        let key = self.new_key(&site_id, treatment).await?;
         let place = timeout(UPLOAD_TIMEOUT, self.upload_turn(&site_id)).await;
         let (place, began) = (place.map_err(|_| too_slow())?, Instant::now());
         while let Some(piece) = next(&mut pieces).await? {
@@ -96,12 +113,11 @@ impl Hosting {
                 return Err(too_slow());
             }
         }
-        self.keep(FileName { site_id, name }, bytes, None, place)
+        self.keep(FileName { site_id, name }, bytes, (treatment, key), place)
             .await
     }
 
-    /// Keeps a file that a page has received, and returns the action that names it. With `side`,
-    /// it has to be a picture, and is scaled down to so many pixels.
+    /// Keeps a file that a page has received, and returns the action that names it.
     ///
     /// # Errors
     /// The uploader lacks the permission, the file is unfit, or the node has no room.
@@ -110,12 +126,24 @@ impl Hosting {
         who: &Who,
         file: FileName,
         bytes: Vec<u8>,
-        side: Option<u32>,
+        treatment: Treatment,
     ) -> Result<FilePut, Refusal> {
         require_uploader(who, &file.site_id)?;
+        let key = self.new_key(&file.site_id, treatment).await?;
         let turn = timeout(UPLOAD_TIMEOUT, self.upload_turn(&file.site_id)).await;
-        self.keep(file, bytes, side, turn.map_err(|_| too_slow())?)
+        self.keep(file, bytes, (treatment, key), turn.map_err(|_| too_slow())?)
             .await
+    }
+
+    /// The key for a new file, if it gets one. Only the club's data custodians may see both.
+    async fn new_key(&self, site_id: &SiteId, it: Treatment) -> Result<Option<FileKey>, Refusal> {
+        let (service, id) = (&self.parts.service, site_id.clone());
+        let can = service.read_state(move |state| Ok(query::encrypts_files(state, &id)));
+        if it != Treatment::Encrypt || !can.await? {
+            return Ok(None);
+        }
+        service.require_custody(site_id.clone()).await?;
+        Ok(Some(FileKey::generate()))
     }
 
     /// Waits until the site and the node can take one more upload. The turn lasts until the result
@@ -138,21 +166,23 @@ impl Hosting {
         &self,
         FileName { site_id, name }: FileName,
         bytes: Vec<u8>,
-        side: Option<u32>,
+        (treatment, key): (Treatment, Option<FileKey>),
         place: impl Send + 'static,
     ) -> Result<FilePut, Refusal> {
         let (node, shelf, shown) = (self.name().await?, self.parts.shelf.clone(), name.clone());
         // The place goes with the work, which goes on if the client hangs up.
         let examined = move || {
-            let bytes = match side {
-                Some(side) => crate::blobs::shrink(&bytes, side),
-                None => Ok(bytes),
+            let bytes = match treatment {
+                Treatment::Shrink(side) => crate::blobs::shrink(&bytes, side),
+                Treatment::None | Treatment::Encrypt => Ok(bytes),
             };
             let accepted = bytes.and_then(|bytes| crate::blobs::examine(&shown, bytes));
-            Ok((
-                accepted.map_err(|unfit| refused(Invalid, unfit.rule(), unfit))?,
-                place,
-            ))
+            let mut it = accepted.map_err(|unfit| refused(Invalid, unfit.rule(), unfit))?;
+            if let Some(key) = key {
+                key.apply(0, &mut it.bytes);
+                it.digest = digest_of(&it.bytes);
+            }
+            Ok((it, place))
         };
         let (it, place) = blocking(examined).await?;
         let put = FilePut {
@@ -162,7 +192,8 @@ impl Hosting {
             bytes: it.bytes.len() as u64,
             media_type: it.media_type.to_owned(),
             node,
-            shown_to: 0,
+            key: key.map(|it| it.text()).unwrap_or_default(),
+            ..FilePut::default()
         };
         self.require_space(put.bytes).await?;
         self.parts
@@ -210,14 +241,30 @@ impl Hosting {
         &self,
         who: Who,
         file: FileName,
-    ) -> Result<(SiteFile, Digest), Refusal> {
-        let file = self
-            .parts
-            .service
-            .read_state(move |state| query::file(state, &who.reader, &file.site_id, &file.name))
+    ) -> Result<(SiteFile, Blob), Refusal> {
+        let (service, Who { key, reader, caller, .. }) = (&self.parts.service, who);
+        let keyring = service.gateway().keyring();
+        let (file, secret) = service
+            .read_state(move |state| {
+                let reader = query::file_reader(state, reader, &caller, &file.site_id);
+                let file = query::file(state, &reader, &file.site_id, &file.name)?;
+                let viewer = match key {
+                    None if reader == Reader::Officer => Viewer::trusted(),
+                    _ => Viewer::of_key(state, &key.unwrap_or_default()),
+                };
+                let mut secret = file.key.clone();
+                Decryptor::new(state, keyring, viewer).text(&mut secret);
+                Ok((file, secret))
+            })
             .await?;
+        let key = FileKey::parse(&secret);
+        if key.is_none() && !secret.is_empty() {
+            service.require_custody(file.site_id.clone()).await?;
+            let message = "This file is encrypted, and its key is not for you.";
+            return Err(refused(Denied, "file.reader", message));
+        }
         let digest = self.have(&file).await?;
-        Ok((file, digest))
+        Ok((file, Blob { digest, key }))
     }
 
     /// The link to a file for the owner of a key; it ends with a query.
@@ -275,10 +322,10 @@ impl Hosting {
         method: &Method,
         headers: &HeaderMap,
     ) -> Result<Response, Refusal> {
-        let (file, digest) = self.open_file(who, file).await?;
+        let (file, blob) = self.open_file(who, file).await?;
         let served = crate::blobs::respond(
             &self.parts.shelf,
-            &digest,
+            blob,
             &file.name,
             side,
             method,

@@ -52,7 +52,7 @@ impl Local for Hosting {
 
     async fn download(&self, request: Request<FileName>) -> Answer<Pieces> {
         let (who, name) = self.asked("file", request).await?;
-        let (file, digest) = answer(self.open_file(who, name).await)?.into_inner();
+        let (file, blob) = answer(self.open_file(who, name).await)?.into_inner();
         let (shelf, (pieces, stream)) = (self.parts.shelf.clone(), mpsc::channel(1));
         tokio::spawn(async move {
             // Small ones: a reader who stalls holds few bytes.
@@ -60,7 +60,7 @@ impl Local for Hosting {
             for offset in (0..file.bytes).step_by(BYTES) {
                 let shelf = shelf.clone();
                 let piece =
-                    blocking(move || shelf.piece(&digest, offset, BYTES).map_err(disk)).await;
+                    blocking(move || blob.piece(&shelf, offset, BYTES).map_err(disk)).await;
                 if pieces
                     .send(
                         piece

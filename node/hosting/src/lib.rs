@@ -28,7 +28,7 @@ use dctrl_ledger::{StateRead, query};
 use dctrl_proto::v1::{Refusal, RefusalCode, local_server::LocalServer};
 use tokio::sync::{Mutex, Semaphore};
 
-pub use files::{PIECE_BYTES, file_path};
+pub use files::{PIECE_BYTES, Treatment, file_path};
 pub use receipts::small_picture;
 pub use ticket::Shown;
 use ticket::Tickets;

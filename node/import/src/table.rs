@@ -117,6 +117,13 @@ impl Table {
         self.headers.cells.iter()
     }
 
+    /// Stops reading a column as any field but these.
+    pub(crate) fn release(&mut self, at: usize, except: &[Field]) {
+        for (name, taken) in &mut self.columns {
+            taken.retain(|it| *it != at || except.iter().any(|field| field.name == *name));
+        }
+    }
+
     /// The line of the header.
     pub(crate) fn first_line(&self) -> usize {
         self.headers.line

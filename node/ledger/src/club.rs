@@ -5,6 +5,7 @@ pub(crate) mod bank;
 pub(crate) mod bookkeeping;
 pub(crate) mod cards;
 pub(crate) mod changes;
+pub(crate) mod club_data;
 pub(crate) mod clubs;
 pub(crate) mod contracts;
 pub(crate) mod custody;

@@ -91,6 +91,8 @@ static SINCE_VERSION_4: &[&Feature] = &[
     &money::provisional::withheld::FEATURE,
     &club::dues::former::FEATURE,
     &federation::bounds::SINCE_VERSION_4,
+    &club::club_data::FEATURE,
+    &hosting::files::KEYS,
 ];
 
 static IN_EVERY_VERSION: &[&Feature] = &[

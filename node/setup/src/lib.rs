@@ -54,6 +54,9 @@ use crate::{
 /// Asks the node to start again.
 pub type Restart = std::sync::Arc<dyn Fn() + Send + Sync>;
 
+/// The member id of whoever founds a club with the wizard.
+const FOUNDER_ID: &str = "founder";
+
 /// The longest name of a club or person, in characters.
 const NAME_MAX: usize = 60;
 
@@ -297,7 +300,11 @@ fn install(file: &Path, ports: Ports, answers: &Answers) -> anyhow::Result<Insta
     let mut own = JoinRequest {
         node: node_row(&config, fresh_id(&answers.club, |_| false), &node, &host),
         operator: NodeOperator {
-            member_id: fresh_id(&answers.admin, |_| false).into(),
+            // Ids are never erased. But whoever joins has to be known to the operators by name.
+            member_id: match invitation {
+                None => FOUNDER_ID.into(),
+                Some(_) => fresh_id(&answers.admin, |_| false).into(),
+            },
             key: operator.public_key().to_vec(),
         },
     };

@@ -16,6 +16,7 @@ use dctrl_workers::{
     biller::BillingWorker,
     cards::{CardWorker, Cards},
     clear_texts::ClearTextWorker,
+    club_records::ClubRecordWorker,
     custody::CustodyWorker,
     doubts::DoubtWorker,
     email::{Links, OutboxSender},
@@ -95,6 +96,7 @@ impl Starter<'_> {
         let mut all = vec![
             self.start("custody", custody)?,
             self.start("clear-texts", ClearTextWorker::new(self.client()))?,
+            self.start("club-records", ClubRecordWorker::new(self.client(), vault()))?,
         ];
         if let Some(mail) = started.mail.clone() {
             let links = Links {

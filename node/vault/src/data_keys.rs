@@ -3,6 +3,8 @@
 //! Old blocks hold each data key, wrapped for the vault's key of that time. So the vault takes the
 //! data keys in, and after an erasure replaces its own key, too.
 
+mod versions;
+
 use dctrl_auth::curve_public_of;
 use dctrl_auth::sealed::{self, Key};
 use dctrl_auth::text_cipher::Keyring;
@@ -17,6 +19,7 @@ use dctrl_proto::v1::{
 };
 
 use crate::{Secret, Unsealed};
+pub use versions::Versions;
 
 /// Members that one line of the audit log names.
 const NOTED_MAX: usize = 20;
@@ -246,26 +249,6 @@ impl DataKeys {
         })
     }
 
-    /// The version that the club wrote before the member changed their details to `own`.
-    fn club_version(
-        &self,
-        person: &Person,
-        own: &PersonalDetails,
-    ) -> Option<(Key, PersonalDetails)> {
-        let id = &person.member_id;
-        let carried = own.club_key.as_slice().try_into().ok().map(Key::new);
-        let kept = [
-            self.club_keys.get(id),
-            self.members.get(id).map(|(_, key)| key),
-        ];
-        let mut keys = kept
-            .into_iter()
-            .flatten()
-            .filter_map(from_hex)
-            .chain(carried);
-        keys.find_map(|key| sealed::open(id, &person.club_sealed, &key).map(|opened| (key, opened)))
-    }
-
     /// Takes the keys to a person's earlier versions over from `before`, and returns those to hand on.
     fn keep_earlier_keys(
         &mut self,
@@ -289,21 +272,6 @@ impl DataKeys {
             kept.push(hex::encode(key).into());
         }
         shares
-    }
-
-    /// The details as they count: only the club's word makes a mandate or a member number.
-    fn confirmed(&self, person: &Person, reader: &str) -> Option<PersonalDetails> {
-        let (_, key, own) = self.open(person)?;
-        let (key, club) = match person.is_unconfirmed {
-            true => self.club_version(person, &own).unwrap_or_default(),
-            false => (key, own.clone()),
-        };
-        let mut details = own.confirmed_by(&club);
-        let needs_key = reader.strip_prefix("member/") == Some(person.member_id.as_str())
-            && details != details.clone().confirmed_by(&PersonalDetails::default());
-        details.club_key = if needs_key { key.to_vec() } else { Vec::new() };
-        details.earlier = self.earlier(person).map(|(.., it)| it).collect();
-        Some(details)
     }
 
     /// Destroys own keys before the announced one, and makes a new one if that is due.

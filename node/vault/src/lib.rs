@@ -22,7 +22,7 @@ pub mod sign_in;
 mod unsealed;
 mod vault;
 
-pub use data_keys::{Contact, Custody, CustodyWork};
+pub use data_keys::{Contact, Custody, CustodyWork, Versions};
 pub use handle::{Kept, VaultHandle};
 pub use leases::{Granted, LeaseTerms, LeaseView};
 pub use lock::Locking;

@@ -9,6 +9,7 @@ pub mod api_keys;
 pub mod biller;
 pub mod cards;
 pub mod clear_texts;
+pub mod club_records;
 pub mod custody;
 pub mod deadlines;
 pub mod doubts;

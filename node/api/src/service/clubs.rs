@@ -42,10 +42,20 @@ impl Service {
                 from_invoice,
                 ..
             } = request.get_ref();
-            let mut reply = query::membership_from(snapshot, reader, member_id, from_invoice)?;
-            if let Some(wish) = wish {
-                wish.grant(snapshot, reply.view.as_mut_slice())?;
-                [reply.history, reply.notes] = wish.history(snapshot, member_id)?;
+            let former = query::former_invoice(snapshot, reader, member_id, from_invoice);
+            let is_former = former.is_some();
+            let mut reply = match former {
+                Some(reply) => reply,
+                None => query::membership_from(snapshot, reader, member_id, from_invoice)?,
+            };
+            if let Some((wish, view)) = wish.zip(reply.view.as_mut()) {
+                if !is_former {
+                    wish.grant(snapshot, [&mut *view])?;
+                    [reply.history, reply.notes] = wish.history(snapshot, member_id)?;
+                }
+                if let (None, Some(it)) = (&view.details, &view.membership) {
+                    view.addressee = wish.addressees(snapshot, member_id)?.remove(&it.site_id);
+                }
             }
             if let Reader::Program(key) = reader {
                 for_program(key, reply.view.as_mut_slice())?;

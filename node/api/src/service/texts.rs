@@ -74,6 +74,23 @@ impl Service {
         self.read_state(move |state| Ok(custodians_elsewhere(state, &gateway, &site_id)))
             .await
     }
+
+    /// Checks that this node can handle the personal data of a site's club.
+    ///
+    /// # Errors
+    /// UNAVAILABLE, with the nodes that can.
+    pub async fn require_custody(&self, site_id: SiteId) -> Result<(), Refusal> {
+        let gateway = self.gateway.clone();
+        self.read_state(move |state| {
+            let (all, name) = (query::club_custodians(state, &site_id), gateway.node_name());
+            match gateway.keyring().is_some() && all.iter().any(|it| it.node == name) {
+                true => Ok(()),
+                false => Err(crate::encrypt::not_here(&all)),
+            }
+        })
+        .await
+    }
+
     /// Runs `work` until all the keys that it uses are in the ledger.
     async fn with_keys<T: Send + 'static>(
         &self,
@@ -241,9 +258,9 @@ impl Service {
         let own = self.read_for(asker.clone(), move |snapshot, _| {
             let caller = shown.caller(snapshot)?;
             query::require_details(snapshot, &caller, &id)?;
-            Ok((caller.principal == format!("member/{id}"), id))
+            Ok((caller.principal == format!("member/{id}"), caller, id))
         });
-        let (is_own, id) = own.await.map(Response::into_inner)?;
+        let (is_own, caller, id) = own.await.map(Response::into_inner)?;
         let turn = Arc::clone(&self.reports).acquire_owned().await;
         let (indexes, store) = (
             Arc::clone(&self.gateway.indexes),
@@ -267,6 +284,8 @@ impl Service {
                 ..MembershipView::default()
             }];
             wish.grant(snapshot, &mut view)?;
+            query::hide_hidden_fields(snapshot, &caller, &mut data.changes);
+            data.addressees = wish.addressees(snapshot, &id)?.into_values().collect();
             data.changes.extend(wish.history(snapshot, &id)?.concat());
             let [
                 MembershipView {

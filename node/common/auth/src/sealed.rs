@@ -46,12 +46,8 @@ pub fn seal(
     while details.encoded_len() > DETAILS_BYTES_MAX && !details.former_addresses.is_empty() {
         details.former_addresses.remove(0);
     }
-    let (key, nonce) = (Key::new(random()), random::<NONCE_LEN>());
-    let wraps: Vec<_> = keepers
-        .iter()
-        .filter_map(|custodian| wrap(&key, custodian))
-        .collect();
-    if wraps.is_empty() {
+    let (sealed, _) = seal_as_they_are(member_id, &details, keepers);
+    if sealed.wraps.is_empty() {
         let message =
             "No data custodian has unsealed its vault yet, so personal data cannot be saved.";
         return Err(Refusal::rule(
@@ -60,18 +56,33 @@ pub fn seal(
             message,
         ));
     }
+    Ok(sealed)
+}
+
+/// Like [`seal`] without its checks, for details that are stored already. Also returns the key.
+///
+/// # Panics
+/// Never: AES-GCM takes far more.
+#[must_use]
+pub fn seal_as_they_are(
+    member_id: &str,
+    details: &PersonalDetails,
+    custodians: &[DataKeeper],
+) -> (SealedDetails, Key) {
+    let (key, nonce) = (Key::new(random()), random::<NONCE_LEN>());
     let (mut bytes, (cipher, bound)) = (details.encode_to_vec(), cipher(&key, member_id));
     cipher
         .seal_in_place_append_tag(Nonce::assume_unique_for_key(nonce), bound, &mut bytes)
         .expect("details are short");
-    Ok(SealedDetails {
+    let sealed = SealedDetails {
         sealed: [&nonce, &bytes[..]].concat(),
-        wraps,
+        wraps: custodians.iter().filter_map(|it| wrap(&key, it)).collect(),
         has_mail: !details.own_or_guardians_mail().is_empty(),
-        mail_digest: mail_digest(&details),
-        iban_digest: iban_digest(&details),
-        guardian_digest: guardian_digest(&details),
-    })
+        mail_digest: mail_digest(details),
+        iban_digest: iban_digest(details),
+        guardian_digest: guardian_digest(details),
+    };
+    (sealed, key)
 }
 
 fn digest(details: &PersonalDetails, text: &str) -> Vec<u8> {

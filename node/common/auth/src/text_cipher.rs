@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::text::{Encrypted, commitment};
+use dctrl_proto::text::{Encrypted, PADDING_BYTES, commitment};
 use dctrl_proto::v1::{DataKeeper, TextContent, TextKey, TextKeyAdd, TextOwner, TextReaders};
 use prost::Message;
 use ring::aead::{AES_256_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
@@ -16,8 +16,6 @@ use crate::sealed::{self, Key};
 use crate::{curve_public_of, random};
 
 const SALT_BYTES: usize = 16;
-/// The content is padded to a multiple of this, which hides the exact length of short texts.
-const PADDING_BYTES: usize = 32;
 
 /// Shows that a key is this owner's. A wrap that somebody has copied from another owner fails it.
 fn check(key: &Key, owner: &TextOwner) -> Vec<u8> {
@@ -61,7 +59,7 @@ impl TextCipher {
     }
 
     /// Encrypts a text, and returns its salt too. Equal texts give equal results only for the same
-    /// readers and `context`.
+    /// readers and `context`. `field_tag` is empty, or that of the only field that may take it.
     ///
     /// # Panics
     /// Never: AES-GCM takes far longer texts than an action can have.
@@ -71,10 +69,12 @@ impl TextCipher {
         text: &str,
         readers: &TextReaders,
         context: &[u8],
+        field_tag: &[u8],
     ) -> (Encrypted, Vec<u8>) {
         let mut content = TextContent {
             text: text.to_owned(),
-            salt: context.to_vec(),
+            // The tag goes into the salt, so that no nonce is used with two tags.
+            salt: [context, field_tag].concat(),
             readers: Some(readers.clone()),
         };
         content.salt =
@@ -84,10 +84,11 @@ impl TextCipher {
         ciphertext.resize(ciphertext.len().next_multiple_of(PADDING_BYTES), 0);
         let sealed = self.cipher.seal_in_place_append_tag(
             nonce(&commitment),
-            Aad::from(commitment),
+            Aad::from([&commitment, field_tag].concat()),
             &mut ciphertext,
         );
         sealed.expect("a text is short");
+        ciphertext.extend(field_tag);
         (
             Encrypted {
                 key_id: self.key_id.clone(),
@@ -101,10 +102,11 @@ impl TextCipher {
     /// `None` if the text was changed, is under another key, or is not the one that it commits to.
     #[must_use]
     pub fn decrypt(&self, encrypted: &Encrypted) -> Option<TextContent> {
-        let (mut bytes, commitment) = (encrypted.ciphertext.clone(), encrypted.commitment);
+        let ((bytes, field_tag), commitment) = (encrypted.split(), encrypted.commitment);
+        let (mut bytes, bound) = (bytes.to_vec(), Aad::from([&commitment, field_tag].concat()));
         let padded = self
             .cipher
-            .open_in_place(nonce(&commitment), Aad::from(commitment), &mut bytes)
+            .open_in_place(nonce(&commitment), bound, &mut bytes)
             .ok()?;
         let content = TextContent::decode_length_delimited(&*padded).ok()?;
         encrypted
@@ -173,9 +175,13 @@ mod tests {
     #[test]
     fn a_text_comes_back_unless_any_byte_was_changed() {
         let (cipher, _) = TextCipher::generate(&owner("ada"), &[]);
-        let (encrypted, salt) = cipher.encrypt("Grüße", &TextReaders::default(), b"one");
+        let (encrypted, salt) = cipher.encrypt("Grüße", &TextReaders::default(), b"one", b"news");
+        assert_eq!(encrypted.split().1, b"news");
         assert!(encrypted.commits_to(&salt, "Grüße"));
         assert_eq!(cipher.decrypt(&encrypted).unwrap().text, "Grüße");
+        let mut untagged = encrypted.clone();
+        untagged.ciphertext = encrypted.split().0.to_vec();
+        assert_eq!(cipher.decrypt(&untagged), None);
         for at in 0..encrypted.ciphertext.len() + 32 {
             let mut changed = encrypted.clone();
             *changed
@@ -206,6 +212,7 @@ mod tests {
                         ..TextReaders::default()
                     },
                     context,
+                    &[],
                 )
                 .0
         };

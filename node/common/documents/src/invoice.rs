@@ -80,7 +80,8 @@ impl Paper<'_> {
     }
 
     fn details(&self) -> PersonalDetails {
-        self.view.details.clone().unwrap_or_default()
+        let kept = self.view.details.as_ref().or(self.view.addressee.as_ref());
+        kept.cloned().unwrap_or_default()
     }
 
     fn money(&self, units: i64) -> String {

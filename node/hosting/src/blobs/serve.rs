@@ -10,6 +10,8 @@ use std::ops::Range;
 use axum::body::Body;
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use axum::response::Response;
+use dctrl_auth::file_key::FileKey;
+use futures_util::TryStreamExt;
 use image::ImageFormat;
 use thiserror::Error;
 use tokio::io::{AsyncReadExt, AsyncSeekExt};
@@ -17,7 +19,7 @@ use tokio_util::codec::{BytesCodec, FramedRead};
 
 use crate::blobs::disposition::disposition;
 use crate::blobs::kind::{HEAD_BYTES, Kind};
-use crate::blobs::{Digest, READ_BYTES, Shelf, Unfit, digest_of_stream, thumbnail};
+use crate::blobs::{Blob, Digest, READ_BYTES, Shelf, Unfit, apply, digest_of_stream, thumbnail};
 
 /// Why a file cannot be served.
 #[derive(Debug, Error)]
@@ -55,7 +57,7 @@ impl From<io::Error> for ServeError {
 /// See [`ServeError`].
 pub async fn respond(
     shelf: &Shelf,
-    digest: &Digest,
+    blob: Blob,
     name: &str,
     thumbnail: Option<u32>,
     method: &Method,
@@ -73,7 +75,7 @@ pub async fn respond(
         let response = response.header(header::ALLOW, "GET, HEAD");
         return finish(response, StatusCode::METHOD_NOT_ALLOWED, Body::empty());
     }
-    let source = Source::open(shelf, *digest, thumbnail).await?;
+    let source = Source::open(shelf, blob, thumbnail.map(thumbnail::side_for)).await?;
     let (tag, length) = (format!("\"{}\"", hex::encode(source.digest)), source.length);
     let mut response = response
         .header(header::ETAG, &tag)
@@ -123,15 +125,20 @@ fn describe(kind: Kind, name: &str, is_thumbnail: bool) -> (&'static str, Header
 struct Source {
     file: File,
     digest: Digest,
+    key: Option<FileKey>,
     length: u64,
     kind: Kind,
 }
 
 impl Source {
-    async fn open(shelf: &Shelf, digest: Digest, side: Option<u32>) -> Result<Self, ServeError> {
-        let thumbnail = match side {
-            Some(side) => Some(thumbnail::open(shelf, digest, side).await?),
-            None => None,
+    async fn open(shelf: &Shelf, blob: Blob, side: Option<u32>) -> Result<Self, ServeError> {
+        let Blob { digest, key } = blob;
+        let (thumbnail, key) = match side {
+            Some(side) => (
+                Some(thumbnail::open(shelf, blob, side).await?),
+                key.map(|it| it.for_thumbnail(side)),
+            ),
+            None => (None, key),
         };
         blocking(shelf, move |shelf| {
             let (digest, mut file) = match thumbnail {
@@ -142,11 +149,13 @@ impl Source {
             let mut head = Vec::with_capacity(HEAD_BYTES);
             file.rewind()?;
             (&file).take(HEAD_BYTES as u64).read_to_end(&mut head)?;
+            apply(key, 0, &mut head);
             Ok(Self {
                 length: file.metadata()?.len(),
                 kind: Kind::of(&head),
                 file,
                 digest,
+                key,
             })
         })
         .await
@@ -157,7 +166,12 @@ impl Source {
         file.seek(SeekFrom::Start(range.start)).await?;
         let part = file.take(range.end - range.start);
         let pieces = FramedRead::with_capacity(part, BytesCodec::new(), READ_BYTES);
-        Ok(Body::from_stream(pieces))
+        let (key, mut offset) = (self.key, range.start);
+        Ok(Body::from_stream(pieces.map_ok(move |mut piece| {
+            apply(key, offset, &mut piece);
+            offset += piece.len() as u64;
+            piece
+        })))
     }
 }
 

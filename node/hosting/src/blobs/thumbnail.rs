@@ -17,7 +17,7 @@ use crate::blobs::kind::{HEAD_BYTES, Kind};
 use crate::blobs::picture::{Format, Picture, scaled};
 use crate::blobs::serve::blocking;
 use crate::blobs::shelf::if_there;
-use crate::blobs::{BYTES_MAX, Digest, ServeError, Shelf, Unfit, digest_of};
+use crate::blobs::{BYTES_MAX, Blob, Digest, ServeError, Shelf, Unfit, apply, digest_of};
 
 /// The longest sides of thumbnails. They are few, so that asking cannot fill the disk.
 pub const THUMBNAIL_SIDES: [u32; 5] = [64, 128, 256, 512, 1024];
@@ -54,17 +54,21 @@ impl Queue {
     }
 }
 
-/// The thumbnail of the least size that is at least `wanted`, or else of the largest.
-pub(crate) async fn open(shelf: &Shelf, digest: Digest, wanted: u32) -> Result<File, ServeError> {
+/// The least size that is at least `wanted`, or else the largest.
+pub(crate) fn side_for(wanted: u32) -> u32 {
     let [.., largest] = THUMBNAIL_SIDES;
     let side = THUMBNAIL_SIDES.into_iter().find(|&side| side >= wanted);
-    let side = side.unwrap_or(largest);
+    side.unwrap_or(largest)
+}
+
+/// The thumbnail of one of the sizes. It is encrypted if its picture is.
+pub(crate) async fn open(shelf: &Shelf, blob: Blob, side: u32) -> Result<File, ServeError> {
     let (format, made) = blocking(shelf, move |shelf| {
-        let format = match Kind::of(&shelf.piece(&digest, 0, HEAD_BYTES)?) {
+        let format = match Kind::of(&blob.piece(shelf, 0, HEAD_BYTES)?) {
             Kind::Picture(format) => format,
             other => return Err(Unfit::NoThumbnail(other.media_type()).into()),
         };
-        Ok((format, kept(shelf, &digest, side)?))
+        Ok((format, kept(shelf, &blob.digest, side)?))
     })
     .await?;
     if let Some(file) = made {
@@ -74,7 +78,7 @@ pub(crate) async fn open(shelf: &Shelf, digest: Digest, wanted: u32) -> Result<F
     blocking(shelf, move |shelf| {
         // The turn lasts as long as the work, even if the client has gone.
         let _turn = turn;
-        kept(shelf, &digest, side)?.map_or_else(|| make(shelf, &digest, format, side), Ok)
+        kept(shelf, &blob.digest, side)?.map_or_else(|| make(shelf, blob, format, side), Ok)
     })
     .await
 }
@@ -83,18 +87,21 @@ fn kept(shelf: &Shelf, digest: &Digest, side: u32) -> Result<Option<File>, Serve
     Ok(if_there(File::open(shelf.thumbnail_path(digest, side)))?)
 }
 
-fn make(shelf: &Shelf, digest: &Digest, format: Format, side: u32) -> Result<File, ServeError> {
-    let bytes = shelf.piece(digest, 0, BYTES_MAX)?;
-    if digest_of(&bytes) != *digest {
-        shelf.verify(digest)?;
+fn make(shelf: &Shelf, blob: Blob, format: Format, side: u32) -> Result<File, ServeError> {
+    let Blob { digest, key } = blob;
+    let mut bytes = shelf.piece(&digest, 0, BYTES_MAX)?;
+    if digest_of(&bytes) != digest {
+        shelf.verify(&digest)?;
         return Err(ServeError::Missing);
     }
+    apply(key, 0, &mut bytes);
     let picture = Picture::clean(format, &bytes)?;
     drop(bytes);
-    let thumbnail = picture.unpack(side, |pixels, profile| {
+    let mut thumbnail = picture.unpack(side, |pixels, profile| {
         draw(pixels, profile, picture.orientation, side)
     })?;
-    Ok(shelf.put_thumbnail(digest, side, &thumbnail)?)
+    apply(key.map(|it| it.for_thumbnail(side)), 0, &mut thumbnail);
+    Ok(shelf.put_thumbnail(&digest, side, &thumbnail)?)
 }
 
 /// An upright copy of a picture whose longest side has at most `side` pixels.

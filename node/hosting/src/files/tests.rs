@@ -35,6 +35,7 @@ fn upload(site: &str, stalls: bool) -> Streaming<FilePiece> {
             name: "rules.txt".to_owned(),
         }),
         bytes: b"Clean up".to_vec(),
+        encrypt: false,
     };
     let length = (piece.encoded_len() as u32).to_be_bytes();
     let frame: Vec<u8> = [&[0_u8][..], &length[..], &piece.encode_to_vec()[..]].concat();

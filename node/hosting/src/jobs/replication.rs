@@ -154,6 +154,9 @@ impl ReplicationWorker {
             // What has failed is passed over for a while, so the next round comes further.
             missing += usize::from(begun.elapsed() < ROUND && hosting.have(&file).await.is_err());
         }
+        if let Err(refusal) = super::clear_files::encrypt(client, hosting, begun + ROUND).await {
+            tracing::warn!(%refusal, "a club's file is not encrypted yet");
+        }
         if missing > 0 {
             tracing::warn!(
                 missing,

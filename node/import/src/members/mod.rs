@@ -144,6 +144,8 @@ pub fn read_with(bytes: &[u8], options: &Options, own: &[MemberField]) -> Result
     table.rows = rows;
     skipped.append(&mut table.footers);
     table.spread();
+    let columns = own::Columns::of(&table, own);
+    columns.keep_hidden(&mut table);
     let days = table.every(&[
         BORN_ON,
         JOINED_ON,
@@ -152,7 +154,6 @@ pub fn read_with(bytes: &[u8], options: &Options, own: &[MemberField]) -> Result
         PAID_UNTIL,
         RENEWAL_DUE,
     ]);
-    let columns = own::Columns::of(&table, own);
     let calendar = Calendar::of(days.chain(columns.days(&table)), options);
     let row = |record| {
         let mut row = row::read(&table, record, &calendar, options.today);

@@ -1,8 +1,8 @@
 //! Reads the columns that are named like a club's own fields.
 
-use dctrl_proto::v1::{FieldValue, MemberField, MemberFieldKind};
+use dctrl_proto::v1::{FieldValue, MemberField, MemberFieldAccess, MemberFieldKind};
 
-use super::Row;
+use super::{Row, fields};
 use crate::words::{is_among, key, one_line, shown};
 use crate::{
     dates::Calendar,
@@ -60,6 +60,15 @@ impl<'f> Columns<'f> {
             }
         }
         Self(all)
+    }
+
+    /// Keeps the columns of hidden fields from also filling a detail that the member can read.
+    pub(super) fn keep_hidden(&self, table: &mut Table) {
+        for (field, at) in &self.0 {
+            if field.access() == MemberFieldAccess::Hidden {
+                table.release(*at, &[fields::WHO, &[fields::STANDING, fields::ENDED]].concat());
+            }
+        }
     }
 
     pub(super) fn days<'t>(&self, table: &'t Table) -> impl Iterator<Item = &'t str> {

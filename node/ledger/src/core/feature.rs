@@ -16,7 +16,7 @@ use dctrl_proto::v1::{
 use crate::StateRead;
 use crate::core::audit::{ChangedRow, Findings, Sums};
 use crate::core::budget::Sharing;
-use crate::core::caller::Caller;
+use crate::core::caller::{Caller, Principal};
 use crate::core::credential::{Announcement, Kind};
 use crate::core::deadlines::Queue;
 use crate::core::genesis::Problems;
@@ -28,6 +28,8 @@ use crate::core::records::Source;
 use crate::core::registry::ActionKind;
 use crate::core::scope::{Change, Scope, View};
 use crate::core::tree::Provable;
+
+type TextGuard = fn(&dyn StateRead, &Principal, &Description, &[u8]) -> Result<(), Refusal>;
 
 /// A feature's description of itself. Fields that it does not need come from `Feature::NONE`.
 pub(crate) struct Feature {
@@ -73,6 +75,8 @@ pub(crate) struct Feature {
     pub(crate) blocks_action: fn(&dyn StateRead, &MemberId, &Description) -> Result<(), Refusal>,
     /// Refuses an action that the signing key may not sign at present.
     pub(crate) blocks_key: fn(&View<'_>, &Caller, &Description) -> Result<(), Refusal>,
+    /// Can refuse a payload that has an encrypted text. Runs after the action's own guard.
+    pub(crate) blocks_texts: TextGuard,
     /// Whether a member has a permission at any site. Asked if they lack the action's role.
     pub(crate) grants_permission: fn(&dyn StateRead, &MemberId, Permission) -> bool,
     /// Can refuse `member.leave`. Runs after the club membership check and before the tab check.
@@ -256,6 +260,7 @@ impl Feature {
 
         grants_permission: |_, _, _| false,
         blocks_member_leaving: |_, _| Ok(()),
+        blocks_texts: |_, _, _, _| Ok(()),
         blocks_erasure: |_, _, _| Ok(()),
         trace_retention_ms: None,
         blocks_site_removal: &[],

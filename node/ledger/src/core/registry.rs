@@ -7,7 +7,9 @@ use std::sync::LazyLock;
 use dctrl_proto::action::{Description, Payload, Restricted};
 use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::Permission;
+use dctrl_proto::text;
 use dctrl_proto::v1::{CredentialOrigin, Refusal};
+use memchr::memmem::Finder;
 
 use crate::StateRead;
 use crate::core::caller::{Caller, Principal};
@@ -69,7 +71,7 @@ pub(crate) const fn action<A: Action>() -> ActionKind {
         cost: A::COST,
         also_with: A::ALSO_WITH,
         check: |payload, protocol_version| parse::<A>(payload, protocol_version).map(drop),
-        guard: guard::<A>,
+        guard: |view, caller, payload| plan::<A>(view, caller, payload).map(drop),
         run: run::<A>,
     }
 }
@@ -172,9 +174,29 @@ fn parse<A: Action>(payload: &[u8], protocol_version: u32) -> Result<A, Refusal>
     Ok(action)
 }
 
-fn guard<A: Action>(view: &View<'_>, caller: &Caller, payload: &[u8]) -> Result<(), Refusal> {
+fn plan<A: Action>(
+    view: &View<'_>,
+    caller: &Caller,
+    payload: &[u8],
+) -> Result<(A, A::Plan), Refusal> {
     let action = parse::<A>(payload, view.protocol_version)?;
-    action.guard(view, caller).map(drop)
+    let plan = action.guard(view, caller)?;
+    require_texts_in_place(view, caller, A::ACTION, payload)?;
+    Ok((action, plan))
+}
+
+fn require_texts_in_place(
+    view: &View<'_>,
+    caller: &Caller,
+    action: &Description,
+    payload: &[u8],
+) -> Result<(), Refusal> {
+    static START: LazyLock<Finder<'static>> = LazyLock::new(|| Finder::new(text::START));
+    if !view.has(Change::TextsStayInPlace) || START.find(payload).is_none() {
+        return Ok(());
+    }
+    view.features()
+        .try_for_each(|it| (it.blocks_texts)(view.state, &caller.principal, action, payload))
 }
 
 fn run<A: Action>(
@@ -182,8 +204,7 @@ fn run<A: Action>(
     caller: &Caller,
     payload: &[u8],
 ) -> Result<String, Refusal> {
-    let action = parse::<A>(payload, scope.protocol_version())?;
-    let plan = action.guard(&scope.view(), caller)?;
+    let (action, plan) = plan::<A>(&scope.view(), caller, payload)?;
     Ok(action.execute(plan, scope, caller))
 }
 

@@ -10,6 +10,8 @@ mod actions {
 mod manifest;
 pub(crate) mod query;
 mod releases;
+
+pub(crate) use releases::boot_files;
 mod rollout;
 
 use dctrl_proto::v1::bus_body::Event;

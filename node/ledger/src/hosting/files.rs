@@ -1,24 +1,27 @@
 //! The metadata of a site's files. The nodes store the contents outside the ledger.
 
 mod actions {
+    pub(super) mod encrypt;
     pub(super) mod put;
     pub(super) mod remove;
 }
 pub(crate) mod query;
 
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{Refusal, ShownTo, SiteFile, SiteId};
+use dctrl_proto::v1::{MemberId, Refusal, ShownTo, SiteFile, SiteId};
+use prost::Message;
 
 use crate::StateRead;
 use crate::core::audience::{Audience, Circle, Whose};
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::index::{Derived, Index};
 use crate::core::keys::text;
+use crate::core::personal::{PersonalTable, TextUse};
 use crate::core::records::{RecordEvent, Source};
 use crate::core::refuse::{ensure, exhausted, invalid, not_found};
 use crate::core::scope::{Scope, View};
 use crate::core::{ids, tables};
-use crate::identity::{responsibility, sites};
+use crate::identity::{club_records, responsibility, sites};
 
 const FILES: &[u8] = b"file/";
 const NAME_BYTES_MAX: usize = 120;
@@ -33,7 +36,7 @@ const OPERATOR_FILES: usize = 4 * QUOTA_FILES;
 pub(crate) static FEATURE: Feature = Feature {
     name: "files",
     tables: &[&[FILES]],
-    actions: actions![FilePut, FileRemove],
+    actions: actions![FileEncrypt, FilePut, FileRemove],
     records: &[Source {
         number: 33,
         topic: "file",
@@ -53,6 +56,37 @@ pub(crate) static FEATURE: Feature = Feature {
     )],
     ..Feature::NONE
 };
+
+/// Lets the custodians encrypt a key that a program has submitted in clear.
+pub(crate) static KEYS: Feature = Feature {
+    name: "file-keys",
+    personal: &[PersonalTable::of_texts(FILES, |_, key, value, visit| {
+        let mut file: SiteFile = tables::decode(key, value);
+        visit(&key_use(&file.site_id, file.shown_to()), &mut file.key);
+        file.encode_to_vec()
+    })],
+    ..Feature::NONE
+};
+
+/// For the key of a file: it is for those who may open the file.
+fn key_use(site_id: &SiteId, shown_to: ShownTo) -> TextUse {
+    match shown_to {
+        ShownTo::Staff => TextUse::for_staff(site_id, &MemberId::NONE),
+        ShownTo::Members | ShownTo::Everybody => TextUse::of_site(site_id),
+    }
+}
+
+/// Whether a file waits for a data custodian of its club to encrypt it.
+fn is_to_be_encrypted(state: &dyn StateRead, file: &SiteFile, node: &str) -> bool {
+    let is_custodian = || {
+        club_records::nearest(state, &file.site_id)
+            .is_some_and(|club| club.keepers.iter().any(|name| name == node))
+    };
+    file.key.is_empty()
+        && !file.stays_unencrypted
+        && file.shown_to() != ShownTo::Everybody
+        && is_custodian()
+}
 
 /// Files by the digest of their bytes, in hexadecimal.
 pub(crate) static BY_DIGEST: Index = Index {

@@ -26,7 +26,7 @@ use crate::core::scope::Scope;
 use crate::core::tables;
 use crate::identity::{club_records, members};
 
-pub(crate) use actions::set::{Writer, change_club, keep_sealed, require_sealed};
+pub(crate) use actions::set::{SEALED_BYTES_MAX, Writer, change_club, keep_sealed, require_sealed};
 
 pub(crate) const PERSONS: &[u8] = b"person/";
 const CUSTODIANS: &[u8] = b"keeper/";

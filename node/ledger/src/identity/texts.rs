@@ -9,6 +9,7 @@ mod actions {
     pub(super) mod share_key;
 }
 mod allowance;
+pub(crate) mod binding;
 pub(crate) mod erasure;
 pub(crate) mod query;
 
@@ -45,6 +46,7 @@ pub(crate) static FEATURE: Feature = Feature {
     actions: actions![TextEncrypt, TextKeyAdd, TextKeyShare],
     deadlines: &[&allowance::UNCLAIMED, &erasure::ROUNDS],
     trace_retention_ms: Some(trace_retention_ms),
+    blocks_texts: binding::require_in_place,
     watched: &[KEYS],
     ..Feature::NONE
 };

@@ -1,7 +1,6 @@
 //! Finds out whose key an action's personal texts are encrypted with, and who may read them.
 
-use dctrl_proto::action::{Description, Readers, Role};
-use dctrl_proto::protocol_version::NEWEST;
+use dctrl_proto::action::Description;
 use dctrl_proto::text::{Privacy, TextField, is_clear};
 use dctrl_proto::v1::Refusal;
 
@@ -10,8 +9,8 @@ use crate::core::admit::Unsigned;
 use crate::core::caller::Principal;
 use crate::core::personal::{ActionTexts, TextUse};
 use crate::core::{registry, tables};
-use crate::identity::club_records;
 use crate::identity::sites::{groups, rights};
+use crate::identity::texts::binding;
 use crate::vending::prices;
 use crate::{StateRead, admit_all};
 
@@ -68,30 +67,7 @@ pub fn of_action(
     action: &Description,
     payload: &[u8],
 ) -> Option<ActionTexts> {
-    let signer = Principal::find(state, key)?;
-    let may_sign = match signer {
-        Principal::Member(_) => !matches!(action.signers, [Role::Node | Role::Invited]),
-        Principal::Node(_) => action.signers.contains(&Role::Node),
-        Principal::Invitation(_) => action.signers.contains(&Role::Invited),
-        Principal::Machine(_) => action.signers.contains(&Role::Machine),
-    };
-    let declared = may_sign.then_some(&action.readers)?;
-    let member_id = || match declared.member {
-        Some(field) => field(payload),
-        None => signer.member_id().cloned(),
-    };
-    let site_id = || match declared.site {
-        Some(field) => field(payload),
-        None => Some(club_records::site_of(state, &member_id()?)),
-    };
-    Some(ActionTexts::new(match declared.kind {
-        Readers::MemberAndStaff => TextUse::for_staff(&site_id()?, &member_id()?),
-        Readers::Site => TextUse::of_site(&site_id()?),
-        Readers::Computed => {
-            return (registry::known(action.name, NEWEST)?.readers)(payload, state, &signer);
-        }
-        Readers::AlreadyEncrypted | Readers::Unspecified => return None,
-    }))
+    binding::texts_of(state, &Principal::find(state, key)?, action, payload)
 }
 
 /// Whether the ledger knows this key as that of an invitation.

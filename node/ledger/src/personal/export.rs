@@ -11,7 +11,7 @@ use crate::club::{clubs, contracts, doors, fobs, reports, treasury};
 use crate::core::audience::{Audience, Reader, Whose};
 use crate::core::records::{DataCopy, RecordEvent, Source, sources};
 use crate::core::refuse::invalid;
-use crate::core::{keys, receipts, tables};
+use crate::core::{keys, personal, receipts, tables};
 use crate::identity::{machine_records, members, visibility};
 use crate::jobs::email;
 use crate::money::books;
@@ -44,7 +44,7 @@ pub fn personal_data(
         )
     };
     let rows = &OwnRows::new(state, index, member_id);
-    let records = records(state, rows, reader, member_id);
+    let records = records(state, rows, Some(reader).filter(|_| !is_own), member_id);
     let versions = records.iter().flat_map(|body| match &body.event {
         Some(Event::Contract(contract)) => contracts::texts::versions(state, contract),
         _ => Vec::new(),
@@ -88,11 +88,12 @@ pub fn personal_data(
     })
 }
 
-/// The records that name the member or belong to them, and that both they and the reader may see.
+/// The records that the member has written, and those that name them or belong to them and that they
+/// may see. Another reader gets as much of that as they may see.
 fn records(
     state: &dyn StateRead,
     rows: &OwnRows<'_>,
-    reader: &Reader,
+    other: Option<&Reader>,
     member_id: &MemberId,
 ) -> Vec<BusBody> {
     let as_field = [
@@ -100,7 +101,7 @@ fn records(
         member_id.as_bytes(),
     ]
     .concat();
-    let is_about = |source: &Source, value: &[u8], record: &RecordEvent| {
+    let is_about = |source: &Source, key: &[u8], value: &[u8], record: &RecordEvent| {
         let is_owner = match source.audience {
             Audience::Member(whose) | Audience::Sale(whose) => {
                 matches!(whose(state, &record.event), Whose::Members(ids) if ids.contains(member_id))
@@ -109,7 +110,9 @@ fn records(
         };
         let is_named = || value.windows(as_field.len()).any(|bytes| bytes == as_field);
         let sees = |reader: &Reader| visibility::sees(state, reader, &record.topic, &record.event);
-        (is_owner || is_named()) && sees(&Reader::Member(member_id.clone())) && sees(reader)
+        (is_owner || is_named())
+            && (sees(&Reader::Member(member_id.clone())) || has_text_of(state, key, value, member_id))
+            && other.is_none_or(sees)
     };
     let mut all: Vec<&Source> = sources().collect();
     all.sort_by_key(|source| source.number);
@@ -120,7 +123,7 @@ fn records(
             DataCopy::IfNamedOrOwned => Box::new(tables::walk(state, source.table)),
         };
         candidates.filter_map(move |(key, value)| {
-            (source.record)(state, &key, &value).filter(|record| is_about(source, &value, record))
+            (source.record)(state, &key, &value).filter(|record| is_about(source, &key, &value, record))
         })
     });
     found
@@ -130,6 +133,17 @@ fn records(
             ..BusBody::default()
         })
         .collect()
+}
+
+/// Whether a row has a text under the member's key that they may read.
+fn has_text_of(state: &dyn StateRead, key: &[u8], value: &[u8], member_id: &MemberId) -> bool {
+    let mut is_found = false;
+    if let Some(table) = personal::table_of(key) {
+        (table.texts)(state, key, value, &mut |usage, _| {
+            is_found |= usage.owner.member_id == *member_id && !usage.readers.only_board;
+        });
+    }
+    is_found
 }
 
 /// The entries that post to one of the member's accounts.

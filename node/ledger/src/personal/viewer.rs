@@ -3,7 +3,7 @@
 use dctrl_proto::site::{Permission, is_admin_role, permits};
 use dctrl_proto::text::Encrypted;
 use dctrl_proto::v1::{
-    MemberId, Membership, SiteId, SiteMember, TextKey, TextKeyKind, TextReaders,
+    CredentialOrigin, MemberId, Membership, SiteId, SiteMember, TextKey, TextKeyKind, TextReaders,
 };
 
 use crate::StateRead;
@@ -20,6 +20,8 @@ pub struct Viewer {
     sites: Vec<SiteMember>,
     /// For a site's webhook, which is no member.
     site_id: SiteId,
+    /// The only club whose texts they read, if somebody at that club could be behind them.
+    only_club: Option<SiteId>,
     is_officer: bool,
     reads_all: bool,
 }
@@ -47,11 +49,25 @@ impl Viewer {
     #[must_use]
     pub fn of_key(state: &dyn StateRead, key: &[u8]) -> Self {
         let caller = reader::caller(state, key).unwrap_or_default();
-        Self {
-            member_id: caller.member.map(|one| one.id).unwrap_or_default(),
+        let member = caller.member.unwrap_or_default();
+        let viewer = Self {
+            member_id: member.id.clone(),
             sites: caller.sites,
             is_officer: reader::reader(state, key) == Reader::Officer,
             ..Self::default()
+        };
+        match !member.id.is_empty() && member.origin_of(key) == CredentialOrigin::Staff {
+            true => viewer.within(state, &club_records::site_of(state, &member.id)),
+            false => viewer,
+        }
+    }
+
+    /// The same reader, for the texts of one site's club only.
+    #[must_use]
+    pub fn within(self, state: &dyn StateRead, site_id: &SiteId) -> Self {
+        Self {
+            only_club: Some(club_id(state, site_id)),
+            ..self
         }
     }
 
@@ -92,6 +108,9 @@ impl Viewer {
         }
         let (id, owner) = (&self.member_id, key.owner());
         let site_id = texts::site_of_key(state, key);
+        if (self.only_club.iter()).any(|only| *only != club_id(state, &site_id)) {
+            return false;
+        }
         if readers.only_board {
             return self
                 .sites
@@ -152,6 +171,10 @@ impl Viewer {
             || (!readers.list_id.is_empty() && tasks::texts::has_list(state, &readers.list_id, id))
             || (readers.is_list_name && has_named_list())
     }
+}
+
+fn club_id(state: &dyn StateRead, site_id: &SiteId) -> SiteId {
+    club_records::nearest(state, site_id).unwrap_or_default().site_id
 }
 
 /// Whether these readers are a site as a whole, and not some of its people.

@@ -1,8 +1,10 @@
 //! The page that lists the files and add-ons of a member's sites.
 
 use axum::{extract::RawQuery, response::Response};
+use dctrl_hosting::Treatment;
 use dctrl_proto::{
     action::Payload,
+    text::NOT_FOR_READER,
     v1::{FileName, FilePut, FileRemove, Refusal, ShownTo, SiteFile},
 };
 use dctrl_ui::{components::form, format::number};
@@ -35,6 +37,8 @@ register! {
 
 async fn page(user: CurrentUser, RawQuery(query): RawQuery) -> Result<Response, ErrorPage> {
     let mut records = user.records_with_sites(&["file", "addon"]).await?;
+    // An operator of the federation hears of all files, but cannot open those of other clubs.
+    records.files.retain(|one| one.key != NOT_FOR_READER);
     records
         .files
         .sort_by_key(|one| std::cmp::Reverse(one.time_ms));
@@ -131,15 +135,13 @@ async fn put(user: CurrentUser, mut posted: PostedForm) -> Result<Plan, Refusal>
         site_id: posted.text("site_id").into(),
         name: file.name,
     };
-    let mut put = user
-        .site()
-        .hosting
-        .take_bytes(&who, name, file.bytes, None)
-        .await?;
-    put.set_shown_to(match posted.text("shown_to") {
-        "Everybody" => ShownTo::Everybody,
-        "Members" => ShownTo::Members,
-        _ => ShownTo::Staff,
-    });
+    let (shown_to, treatment) = match posted.text("shown_to") {
+        "Everybody" => (ShownTo::Everybody, Treatment::None),
+        "Members" => (ShownTo::Members, Treatment::Encrypt),
+        _ => (ShownTo::Staff, Treatment::Encrypt),
+    };
+    let hosting = &user.site().hosting;
+    let mut put = hosting.take_bytes(&who, name, file.bytes, treatment).await?;
+    put.set_shown_to(shown_to);
     Ok(Plan::of(&put))
 }

@@ -77,6 +77,11 @@ pub(super) fn draft(
 ) -> Option<Draft> {
     let matter = context(state, node, id)?;
     membership::address(&matter, &mut details);
+    Decryptor::new(state, gateway.keyring(), Viewer::default()).add_club_record(
+        &query::person(state, &matter.mail.member_id),
+        &matter.club.site_id,
+        &mut details,
+    );
     details.settle_values(&matter.club.fields, false);
     let own = Language::find(&details.language).filter(|_| matter.template.is_none());
     let language = own
@@ -107,6 +112,9 @@ fn written(
     );
     texts.all(&mut mail);
     if let Some(template) = &mut matter.template {
+        // The club has written it, and can redirect the email.
+        let viewer = Viewer::of_member(state, &mail.member_id).within(state, &mail.site_id);
+        let texts = Decryptor::new(state, gateway.keyring(), viewer);
         // News that this node cannot decrypt yet is left to another sender.
         let is_readable =
             Encrypted::parse(&template.text).is_none_or(|it| texts.content(&it).is_ok());

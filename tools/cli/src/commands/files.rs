@@ -3,9 +3,10 @@
 use std::{fs::File, io::Write, path::PathBuf};
 
 use clap::Subcommand;
+use dctrl_auth::file_key::FileKey;
 use dctrl_proto::{
     program::digest,
-    v1::{FileName, FilePiece, SiteFile, SiteId, bus_body::Event},
+    v1::{FileName, FilePiece, FilePut, ShownTo, SiteFile, SiteId, bus_body::Event},
 };
 use dctrl_ui::table::Table;
 use dctrl_ui::{features::program::shown_to, format::number::size, terminal::text};
@@ -44,6 +45,9 @@ pub enum FilesCommand {
         /// Who may open the file [default: unchanged, or staff for a new file]
         #[arg(long = "for", value_enum, ignore_case = true)]
         shown_to: Option<For>,
+        /// Do not encrypt it, so that nodes can boot from it. Every node's operator can read it
+        #[arg(long)]
+        unencrypted: bool,
         /// How to submit.
         #[command(flatten)]
         submit: SubmitArgs,
@@ -76,6 +80,7 @@ pub async fn run(context: &mut Context, command: FilesCommand) -> Result<(), Fai
             file,
             name,
             shown_to,
+            unencrypted,
             submit,
         } => {
             let name = name.unwrap_or_else(|| {
@@ -88,36 +93,65 @@ pub async fn run(context: &mut Context, command: FilesCommand) -> Result<(), Fai
                 local::read(&file, FILE_BYTES_MAX)?,
                 find(context, &site, &name).await.unwrap_or_default(),
             );
-            let first = FilePiece {
-                file: Some(FileName {
-                    site_id: site,
-                    name,
-                }),
-                bytes: Vec::new(),
+            let wanted = FilePut {
+                site_id: site,
+                name,
+                shown_to: shown_to.map_or(before.shown_to, Into::into),
+                stays_unencrypted: unencrypted,
+                ..FilePut::default()
             };
-            let rest = bytes.chunks(PIECE_BYTES).map(|piece| FilePiece {
-                file: None,
-                bytes: piece.to_vec(),
-            });
-            let pieces: Vec<_> = [first].into_iter().chain(rest).collect();
-            let mut put = local::any(context, async |mut node| {
-                node.upload(tokio_stream::iter(pieces.clone())).await
-            })
-            .await?
-            .into_inner();
-            // A node says what the bytes have become, and not where they go.
-            let FileName { site_id, name } = pieces[0].file.clone().unwrap_or_default();
-            (put.site_id, put.name, put.shown_to) =
-                (site_id, name, shown_to.map_or(before.shown_to, Into::into));
-            if !PICTURES.iter().any(|begin| bytes.starts_with(begin))
-                && put.digest != digest(&bytes)
-            {
-                return Err(differs());
-            }
+            let put = upload(context, wanted, bytes).await?;
             submit_and_show(context, &submit, &put).await
         }
         FilesCommand::Get { site, name, to } => get(context, &site, &name, to).await,
     }
+}
+
+/// Completes the action. A node says what the bytes have become, and not where they go.
+async fn upload(context: &Context, wanted: FilePut, bytes: Vec<u8>) -> Result<FilePut, Failure> {
+    let first = FilePiece {
+        file: Some(FileName {
+            site_id: wanted.site_id.clone(),
+            name: wanted.name.clone(),
+        }),
+        bytes: Vec::new(),
+        encrypt: !wanted.stays_unencrypted && wanted.shown_to() != ShownTo::Everybody,
+    };
+    let rest = bytes.chunks(PIECE_BYTES).map(|piece| FilePiece {
+        bytes: piece.to_vec(),
+        ..FilePiece::default()
+    });
+    let pieces: Vec<_> = [first].into_iter().chain(rest).collect();
+    let upload = async |mut node: local::Local| {
+        // A node that is no data custodian refuses the first piece, and gets no others.
+        if pieces[0].encrypt
+            && let Err(status) = node.upload(tokio_stream::iter([pieces[0].clone()])).await
+            && status.code() == tonic::Code::Unavailable
+        {
+            return Err(status);
+        }
+        node.upload(tokio_stream::iter(pieces.clone())).await
+    };
+    let stored = local::any(context, upload).await?.into_inner();
+    let is_picture = PICTURES.iter().any(|begin| bytes.starts_with(begin));
+    if !is_picture && stored.digest != stored_digest(bytes, &stored.key) {
+        return Err(differs());
+    }
+    Ok(FilePut {
+        site_id: wanted.site_id,
+        name: wanted.name,
+        shown_to: wanted.shown_to,
+        stays_unencrypted: wanted.stays_unencrypted,
+        ..stored
+    })
+}
+
+/// The digest that a file has in the ledger.
+fn stored_digest(mut bytes: Vec<u8>, key: &str) -> Vec<u8> {
+    if let Some(key) = FileKey::parse(key) {
+        key.apply(0, &mut bytes);
+    }
+    digest(&bytes)
 }
 
 fn differs() -> Failure {
@@ -176,7 +210,7 @@ async fn get(
         Ok(bytes)
     };
     let bytes = local::any(context, download).await?;
-    if digest(&bytes) != file.digest {
+    if stored_digest(bytes.clone(), &file.key) != file.digest {
         return Err(differs());
     }
     let to = to.unwrap_or_else(|| name.into());

@@ -43,4 +43,7 @@ refusal-file-room = Dieser Knoten hat keinen Platz für weitere Dateien. Nimm ei
 refusal-file-time = Das Hochladen dauert zu lange. Versuch es später noch einmal.
 refusal-file-type = Dieser Dateityp geht hier nicht, oder die Endung passt nicht zum Inhalt. Speichere die Datei als JPEG, PNG oder PDF.
 refusal-file-unnamed = Hier warten zu viele hochgeladene Dateien auf ihre Signatur. Versuch es in einer Stunde noch einmal.
+refusal-file-key = Eine Datei für alle und eine unverschlüsselte Datei haben keinen Schlüssel. Lade sie noch einmal hoch.
+refusal-file-reader = Diese Datei ist verschlüsselt, und ihr Schlüssel ist nicht für dich bestimmt.
+refusal-file-replaced = Die Datei wurde inzwischen geändert.
 refusal-file-used = Ein Add-on dieses Standorts startet von dieser Datei.

@@ -81,6 +81,7 @@ field-RefundWithdraw-refund_id = Erstattung
 
 ## A member's copy of their data
 
+data-section-invoice-addressees = Anschriften auf Rechnungen
 data-section-journal = Buchungen
 data-section-tab = Guthaben
 data-section-refund = Erstattungen

@@ -10,6 +10,7 @@ refusal-text-key-exists = Einen solchen Schlüssel gibt es schon.
 refusal-text-key-owner = Der Besitzer passt nicht zur Art des Schlüssels.
 refusal-text-key-shares = Das sind zu viele Schlüssel auf einmal.
 refusal-text-key-wraps = Der Schlüssel muss für den signierenden Knoten verschlüsselt sein, und für keinen Knoten doppelt.
+refusal-text-misplaced = Das enthält einen Text, der für einen anderen Verein oder ein anderes Feld verschlüsselt wurde. Gib den Text selbst ein.
 refusal-text-rows = Das sind zu viele Datensätze auf einmal.
 refusal-text-withheld = Das ist nur der Hinweis auf einen Text, der sich nicht entschlüsseln ließ. Öffne den Eintrag bei einem Datenverwahrer und versuch es noch einmal.
 

@@ -103,5 +103,6 @@ recorded-entry-statements = paid for statements
 
 ## A member's copy of their data
 
+data-section-invoice-addressees = Addresses on invoices
 data-section-journal = Entries in the books
 data-section-tab = Prepaid balance

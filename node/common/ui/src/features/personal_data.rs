@@ -158,6 +158,7 @@ pub fn sections(data: &PersonalData) -> Vec<Section> {
     }
     for (kind, records) in [
         ("membership_history", history.collect()),
+        ("invoice_addressees", json!(data.addressees)),
         ("journal", json!(data.journal)),
         ("book_lines", json!(data.book_lines)),
         ("expense_claims", json!(data.expense_claims)),

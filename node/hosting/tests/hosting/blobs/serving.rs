@@ -14,7 +14,7 @@ async fn ask(bytes: &[u8], name: &str, method: Method, lines: &[(&str, &str)]) -
     let (_folder, shelf, digest) = holding(bytes);
     let parse = |&(name, value): &(&str, &str)| (name.parse().unwrap(), value.parse().unwrap());
     let headers: HeaderMap = lines.iter().map(parse).collect();
-    let response = respond(&shelf, &digest, name, None, &method, &headers).await;
+    let response = respond(&shelf, digest.into(), name, None, &method, &headers).await;
     response.unwrap()
 }
 
@@ -160,7 +160,7 @@ async fn any_name_stays_a_name() {
 async fn what_is_not_on_the_shelf_is_missing() {
     let ((_folder, shelf, _), headers) = (holding(DIGITS), HeaderMap::new());
     for side in [None, Some(64)] {
-        let response = respond(&shelf, &[0; 32], "a", side, &Method::GET, &headers).await;
+        let response = respond(&shelf, [0; 32].into(), "a", side, &Method::GET, &headers).await;
         assert!(matches!(response, Err(ServeError::Missing)));
     }
 }

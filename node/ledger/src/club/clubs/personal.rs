@@ -1,5 +1,6 @@
 //! The personal parts of a membership: its groups, its reduction and a ban.
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{MemberId, Membership, Standing};
 use prost::Message;
 
@@ -36,15 +37,15 @@ fn texts(_: &dyn StateRead, key: &[u8], value: &[u8], visit: &mut VisitText<'_>)
     membership.encode_to_vec()
 }
 
-/// What is left after an erasure. A ban goes too, since nobody is taken in without the club's consent.
-pub(crate) fn erased(mut membership: Membership) -> Membership {
+/// What is left after an erasure.
+pub(crate) fn erased(scope: &Scope<'_>, mut membership: Membership) -> Membership {
     if let Some(terms) = &mut membership.terms {
         (terms.groups, terms.reduction_percent) = (Vec::new(), 0);
         terms.chosen_amount = 0;
     }
     membership.erasure_asked_on.clear();
     membership.accepted.clear();
-    if membership.standing() == Standing::Banned {
+    if membership.standing() == Standing::Banned && !scope.has(Change::DataStaysWithClub) {
         membership.set_standing(Standing::Left);
     }
     if membership.standing() == Standing::Left {
@@ -57,13 +58,15 @@ pub(super) fn member_erased(scope: &mut Scope<'_>, member_id: &MemberId, reaches
     if let Ok(membership) = club_records::membership(scope, member_id)
         && reaches(scope, &membership.site_id)
     {
-        clubs::keep(scope, &erased(membership));
+        let left = erased(scope, membership);
+        clubs::keep(scope, &left);
     }
 }
 
 fn erase_former(scope: &mut Scope<'_>, key: &[u8], value: &[u8], erased_at: ErasedAt) {
     let former: Membership = tables::decode(key, value);
     if erased_at(scope, &former.member_id, &former.site_id).is_some() {
-        scope.put(key.to_vec(), &erased(former));
+        let left = erased(scope, former);
+        scope.put(key.to_vec(), &left);
     }
 }

@@ -231,6 +231,33 @@ pub fn membership_from(
     })
 }
 
+/// One invoice of a member who has moved on since, for the staff of the club that issued it.
+#[must_use]
+pub fn former_invoice(
+    state: &dyn StateRead,
+    reader: &Reader,
+    member_id: &MemberId,
+    invoice_id: &str,
+) -> Option<MembershipReply> {
+    let invoice = dues::invoices::find(state, invoice_id).ok()?;
+    let site_id = &invoice.site_id;
+    let has_moved = club_records::membership(state, member_id).ok()?.site_id != *site_id;
+    if !has_moved || invoice.member_id != *member_id {
+        return None;
+    }
+    require_site_reader(state, reader, site_id).ok()?;
+    Some(MembershipReply {
+        height: tables::meta(state).height,
+        view: Some(MembershipView {
+            membership: club_records::present_or_former(state, member_id, site_id),
+            ..MembershipView::default()
+        }),
+        club: club_records::find(state, site_id),
+        invoices: vec![invoice],
+        ..MembershipReply::default()
+    })
+}
+
 /// A page of a club's members, without their personal data.
 ///
 /// # Errors

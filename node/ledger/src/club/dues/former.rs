@@ -30,7 +30,7 @@ fn key(member: &Membership) -> Vec<u8> {
     text(OWED, &format!("{}/{}", member.site_id, member.member_id))
 }
 
-fn owed(state: &dyn StateRead, member: &Membership) -> u64 {
+pub(crate) fn owed(state: &dyn StateRead, member: &Membership) -> u64 {
     tables::read(state, &key(member)).unwrap_or(0)
 }
 

@@ -1,7 +1,7 @@
 //! Reads of members' histories, and of a club's fields and documents.
 
 use dctrl_proto::site::{Permission, permits};
-use dctrl_proto::v1::{CallerReply, ClubDocument, MemberEvent, MemberField, MemberId, SiteId};
+use dctrl_proto::v1::{CallerReply, Club, ClubDocument, MemberEvent, MemberId, PersonalDetails, SiteId};
 
 use super::{documents, history};
 use crate::StateRead;
@@ -9,7 +9,9 @@ use crate::core::tables;
 use crate::identity::club_records;
 use crate::identity::sites::rights;
 
-fn may(caller: &CallerReply, permission: Permission, site_id: &SiteId) -> bool {
+/// Whether the caller's key has a permission at a site. A role in the federation gives none.
+#[must_use]
+pub fn may_at(caller: &CallerReply, permission: Permission, site_id: &SiteId) -> bool {
     caller
         .sites
         .iter()
@@ -24,26 +26,39 @@ pub fn member_history(
     member_id: &MemberId,
 ) -> [Vec<MemberEvent>; 2] {
     let site_id = club_records::site_of(state, member_id);
-    let [all, mut notes] = [history::HISTORY, history::NOTES]
+    let [mut all, mut notes] = [history::HISTORY, history::NOTES]
         .map(|table| history::with_merged(state, table, member_id, &site_id));
-    notes.retain(|_| may(caller, Permission::Resolve, &site_id));
+    hide_hidden_fields(state, caller, &mut all);
+    notes.retain(|_| may_at(caller, Permission::Resolve, &site_id));
     [all, notes]
 }
 
-/// The fields of a member's club, and whether the caller sees those that are hidden from members.
+/// Takes the changes of hidden fields out of a history, except at clubs where the caller is staff.
+pub fn hide_hidden_fields(state: &dyn StateRead, caller: &CallerReply, all: &mut Vec<MemberEvent>) {
+    let usual = PersonalDetails::default().fields().map(|(name, _)| name);
+    all.retain_mut(|it| {
+        if it.kind != "details" || it.names.is_empty() || may_at(caller, Permission::Read, &it.site_id)
+        {
+            return true;
+        }
+        let club = club_records::find(state, &it.site_id).unwrap_or_default();
+        let is_shown = |name: &String| {
+            club.shown_fields().any(|field| field.id == *name)
+                || (usual.contains(&name.as_str()) && club.fields.iter().all(|it| it.id != *name))
+        };
+        it.names.retain(is_shown);
+        !it.names.is_empty()
+    });
+}
+
+/// The club that looks after a member's details. Where there is none, only the site is set.
 #[must_use]
-pub fn member_fields(
-    state: &dyn StateRead,
-    caller: &CallerReply,
-    member_id: &MemberId,
-) -> (Vec<MemberField>, bool) {
+pub fn details_club(state: &dyn StateRead, member_id: &MemberId) -> Club {
     let site_id = club_records::site_of(state, member_id);
-    (
-        club_records::find(state, &site_id)
-            .unwrap_or_default()
-            .fields,
-        may(caller, Permission::Read, &site_id),
-    )
+    club_records::find(state, &site_id).unwrap_or_else(|| Club {
+        site_id,
+        ..Club::default()
+    })
 }
 
 /// One version of a document with its text, or the current one for 0, if the reader may know of the

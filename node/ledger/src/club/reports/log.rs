@@ -66,7 +66,7 @@ fn erase(scope: &mut Scope<'_>, key: &[u8], value: &[u8], erased_at: ErasedAt) {
     if let Some(Event::Membership(one)) = &mut row.event
         && erased_at(scope, &one.member_id, &one.site_id).is_some_and(|at_ms| row.time_ms <= at_ms)
     {
-        *one = personal::erased(one.clone());
+        *one = personal::erased(scope, one.clone());
         scope.put(key.to_vec(), &row);
     }
 }

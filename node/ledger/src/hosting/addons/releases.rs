@@ -1,6 +1,9 @@
 //! The history of an add-on's releases.
 
+use std::collections::BTreeSet;
+
 use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::manifest::Cage;
 use dctrl_proto::v1::{Addon, MemberId, Release, ReleaseState, SiteId};
 
 use super::following;
@@ -35,6 +38,16 @@ fn circle(release: &Release) -> Circle {
         staff_of: sites(release).cloned().collect(),
         ..Circle::default()
     }
+}
+
+/// The digests of the kernels and initrds of all releases.
+pub(crate) fn boot_files(state: &dyn StateRead) -> BTreeSet<Vec<u8>> {
+    let files = |it: Release| match it.manifest?.cage? {
+        Cage::MicroVm(it) => Some([it.kernel, it.initrd]),
+        Cage::Container(_) => None,
+    };
+    let all = tables::rows(state, RELEASES);
+    all.filter_map(files).flatten().collect()
 }
 
 /// The sites that a release targets.

@@ -104,7 +104,7 @@ pub fn accounts(
 }
 
 /// Of each site at which a member has an account, or could have one.
-fn terms_of(state: &dyn StateRead, member_id: &MemberId) -> Vec<AccountTerms> {
+pub(crate) fn terms_of(state: &dyn StateRead, member_id: &MemberId) -> Vec<AccountTerms> {
     let prefix = keys::of_member(member_id, &SiteId::NONE);
     let used = tables::rows::<String>(state, &prefix).map(SiteId::from);
     let sites = used.chain(

@@ -123,5 +123,8 @@ fn require_file(state: &dyn StateRead, caller: &Caller, digest: &[u8]) -> Result
         same.iter()
             .any(|one| opens(state, &reader, &one.site_id, one.shown_to())),
         || not_found(reason!("file/kernel")),
-    )
+    )?;
+    ensure(same.iter().any(|one| one.key.is_empty()), || {
+        not_found(reason!("file/kernel_encrypted"))
+    })
 }

@@ -1,10 +1,12 @@
 //! `file.put`: a name for bytes.
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::v1::{FilePut, Refusal, SiteFile};
+use dctrl_proto::v1::{FilePut, Refusal, ShownTo, SiteFile};
 
-use crate::core::caller::Caller;
+use crate::StateRead;
+use crate::core::caller::{Caller, Principal};
 use crate::core::ids;
+use crate::core::personal::ActionTexts;
 use crate::core::refuse::{ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
@@ -20,6 +22,11 @@ impl Action for FilePut {
         files::check_shown(self.shown_to)?;
         ids::bytes32("digest", &self.digest)?;
         ids::text("media_type", &self.media_type)?;
+        ids::text("key", &self.key)?;
+        let is_open = self.stays_unencrypted || self.shown_to() == ShownTo::Everybody;
+        ensure(self.key.is_empty() || !is_open, || {
+            invalid("key", reason!("file.key"))
+        })?;
         ensure((1..=files::FILE_BYTES_MAX).contains(&self.bytes), || {
             invalid("bytes", reason!("file.bytes"))
         })
@@ -47,6 +54,8 @@ impl Action for FilePut {
             media_type,
             node,
             shown_to,
+            key,
+            stays_unencrypted,
         } = self;
         let put_by = caller.signing_member().id.clone();
         let file = SiteFile {
@@ -60,9 +69,16 @@ impl Action for FilePut {
             put_by,
             time_ms: scope.time_ms(),
             removed: false,
+            key,
+            stays_unencrypted,
         };
         scope.put(files::key(&file.site_id, &name), &file);
         scope.emit_record(files::record(file));
         name
+    }
+
+    fn readers(self, _: &dyn StateRead, _: &Principal) -> Option<ActionTexts> {
+        let usage = files::key_use(&self.site_id, self.shown_to());
+        Some(ActionTexts::new(usage))
     }
 }

@@ -19,7 +19,7 @@ use crate::identity::persons::{self, addresses, custodians, earlier};
 use crate::identity::{club_records, members, responsibility, sites::rights};
 
 /// More than the longest details take.
-const SEALED_BYTES_MAX: usize = 4_096;
+pub(crate) const SEALED_BYTES_MAX: usize = 4_096;
 const DIGEST_BYTES: usize = 32;
 const CHANGED_MAX: usize = 40;
 
