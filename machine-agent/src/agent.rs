@@ -9,6 +9,7 @@ mod broker;
 mod cashier;
 mod entrance;
 mod error;
+mod event;
 mod evidence;
 mod input_devices;
 mod machine_keys;
@@ -24,7 +25,7 @@ use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, TrySendError, sync
 use std::time::{Duration, Instant};
 
 use dctrl_auth::Identity;
-use dctrl_client::follow::{Federation, FollowError, Follower, Position, Rosters, Verified, Waker};
+use dctrl_client::follow::{Federation, FollowError, Follower, Rosters, Waker};
 use dctrl_driver::Driver;
 use dctrl_host::process::Watchdog;
 
@@ -34,15 +35,16 @@ use crate::clock;
 use crate::config::Config;
 use crate::journal::Journal;
 use crate::link;
-use crate::machine::{Effect, Input, Machine, OrderInHand, Report};
+use crate::machine::{Effect, Input, Machine, OrderInHand};
 use crate::screen::{self, Screen};
 use crate::stopping::Phase;
 use crate::telemetry::Telemetry;
-use crate::{door, mqtt, reader, workshop};
+use crate::{door, workshop};
 use cashier::Cashier;
 use entrance::Entrance;
 
 pub use error::AgentError;
+pub(crate) use event::Event;
 
 use self::start::{at_rest, by_driver, go_back_to_recovery, machine_settings};
 
@@ -61,32 +63,6 @@ const SELF_TEST: Duration = Duration::from_secs(2);
 const KEEP_TIMEOUT: Duration = Duration::from_secs(1);
 /// Beside the journal: the rosters that were ever obeyed.
 pub(crate) const ROSTERS_FILE: &str = "rosters";
-
-/// What the loop hears.
-pub(crate) enum Event {
-    Frame(Box<Verified>),
-    CaughtUp(Position),
-    Skipped(Position),
-    Sensed(Box<Report>),
-    /// What the file of the sensor with this name holds.
-    Gauge(String, Result<i64, String>),
-    /// Of the reader with this number.
-    Read(usize, reader::Read),
-    /// The number of a fob that a driver has read.
-    Fob(u128),
-    /// Of the driver with this name.
-    Driver(String, dctrl_driver::Event),
-    Broker(mqtt::Heard),
-    /// What a plug has said outside MQTT.
-    Device(dctrl_proto::workshop::Device, Vec<workshop::plug::Signal>),
-    /// The time at a node that has refused an action as expired.
-    NodeClock(u64),
-    /// A sign of life was not enough for the nodes.
-    Submitted,
-    /// Every node has refused this machine's key.
-    Refused,
-    Tick,
-}
 
 /// The running agent.
 pub struct Agent {
@@ -166,7 +142,7 @@ impl Agent {
 
         let rosters = Rosters::open(&federation, &config.journal.join(ROSTERS_FILE))?;
         go_back_to_recovery(&rosters, &mut journal, &mut durable)?;
-        let (cluster, entrance) = (federation.cluster, Entrance::open(config, &rosters)?);
+        let cluster = federation.cluster;
         let tools = tools::Tools::open(config, &rosters, cluster).map_err(AgentError::Memory)?;
         let seller = seller::Seller::open(config, &rosters)?;
         let screen_context = screen::ScreenContext {
@@ -178,6 +154,7 @@ impl Agent {
             nodes,
             identity: Arc::clone(&identity),
         };
+        let entrance = Entrance::open(&screen_context, &to_events)?;
         let (follower, rpc) = link::connect(&screen_context, durable.followed)?;
         let settings = machine_settings(config, cluster, slots)?;
 
@@ -324,8 +301,7 @@ impl Agent {
                 }
             }
             let is_stalled = self.screen.iter().any(|it| it.screen_state.is_stalled());
-            let is_silent = self.entrance.iter().any(|it| it.doorkeeper.is_silent());
-            self.machine.awaits_frame(is_stalled || is_silent);
+            self.machine.awaits_frame(is_stalled);
             self.perform(input)?;
             self.offer_cash();
             self.watch_choice();
@@ -363,6 +339,7 @@ impl Agent {
                 .screen
                 .iter()
                 .for_each(|it| it.screen_state.show_refused()),
+            Event::Explained(answer) => self.with_log(|log| log.explained(&answer))?,
             Event::Tick => {}
         }
         Ok(Input::Tick)

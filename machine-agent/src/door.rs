@@ -1,9 +1,10 @@
 //! What a door decides: a pure state machine.
 //!
-//! It asks the federation about each fob. Without an answer it goes by the last signed list, if it
-//! can tell that the list has not ended ([`time`]). Else it stays closed, and says why.
+//! It goes by the last signed list, if it can tell that the list has not ended ([`time`]). Else it
+//! stays closed, and says why. It asks no node, so it answers at once and nobody learns who came.
 
 mod contact;
+pub(crate) mod log;
 pub mod memory;
 pub(crate) mod openings;
 #[cfg(test)]
@@ -11,7 +12,7 @@ mod tests;
 pub mod time;
 
 use contact::Contact;
-use dctrl_proto::v1::{DoorList, DoorOrder, Passage, Verdict};
+use dctrl_proto::v1::{DoorList, Passage, Verdict};
 
 /// The sensor that is 1 while the exit button is pressed.
 pub const EXIT: &str = "exit";
@@ -27,8 +28,6 @@ const SIGN_MS: u64 = 200;
 pub struct Times {
     /// How long the lock is released.
     pub open_ms: u64,
-    /// How long to wait for the federation's answer.
-    pub ask_ms: u64,
     /// How long the door may stand open, or 0 for no limit.
     pub held_ms: u64,
     /// Whether the lock can stay released for hours.
@@ -40,12 +39,10 @@ pub struct Times {
 pub enum Input {
     /// The fob with this id was read.
     Fob(Vec<u8>),
-    /// A certified answer to an access request, or a fresh order.
-    Order(DoorOrder),
+    /// A member has opened it by phone, just now.
+    Open,
     /// A certified list that is newer than all before.
     List(DoorList),
-    /// Any other message from the federation.
-    Heard,
     /// Whether the exit button is pressed.
     Exit(bool),
     /// Whether the door stands open.
@@ -54,18 +51,9 @@ pub enum Input {
     Tick,
 }
 
-/// What to do, before the lines follow [`Doorkeeper::lines`].
+/// What to do, after the lines have followed [`Doorkeeper::lines`].
 #[derive(Debug, PartialEq)]
 pub enum Effect {
-    /// Ask the federation.
-    AccessRequest {
-        /// The fob that was read.
-        fob_id: Vec<u8>,
-        /// Matches the answer to this request.
-        nonce: u64,
-        /// The node that was asked last has not answered.
-        another: bool,
-    },
     /// Report and display an access log entry.
     Passed(Passage),
     /// The door's current status: forced, held open, or normal.
@@ -74,20 +62,10 @@ pub enum Effect {
     Unlocked(bool),
 }
 
-struct Asked {
-    fob_id: Vec<u8>,
-    until_ms: u64,
-}
-
 /// The state machine of a door.
 pub struct Doorkeeper {
     times: Times,
     list: Option<DoorList>,
-    /// Of the last access request.
-    nonce: u64,
-    asked: Option<Asked>,
-    /// Nothing was heard since an access request went unanswered.
-    is_silent: bool,
     open_until_ms: u64,
     /// The lock gave way while the door stood open for somebody else.
     is_for_the_next: bool,
@@ -102,16 +80,12 @@ pub struct Doorkeeper {
 }
 
 impl Doorkeeper {
-    /// `nonce` is unpredictable. Without an exit button people leave by the handle, so that nothing
-    /// counts as forced.
+    /// Without an exit button people leave by the handle, so that nothing counts as forced.
     #[must_use]
-    pub fn new(times: Times, has_exit_button: bool, nonce: u64) -> Self {
+    pub fn new(times: Times, has_exit_button: bool) -> Self {
         Self {
             times,
             list: None,
-            nonce: nonce >> 1,
-            asked: None,
-            is_silent: false,
             open_until_ms: 0,
             is_for_the_next: false,
             signs_ms: (0, 0),
@@ -157,34 +131,16 @@ impl Doorkeeper {
     /// Whether nothing is due soon.
     #[must_use]
     pub fn is_at_rest(&self, now_ms: u64) -> bool {
-        self.asked.is_none() && now_ms > self.open_until_ms.max(self.signs_ms.1) + LATE_MS
+        now_ms > self.open_until_ms.max(self.signs_ms.1) + LATE_MS
     }
 
     /// Processes an input. `now_ms` is monotonic time, and `time_ms` is an upper bound on the
     /// federation's time.
     pub fn step(&mut self, now_ms: u64, time_ms: Option<u64>, input: Input) -> Vec<Effect> {
         let mut out = Vec::new();
-        // First, so that a late answer opens nothing for whoever stands there then.
-        if let Some(asked) = self.asked.take_if(|asked| now_ms >= asked.until_ms) {
-            self.is_silent = true;
-            out.push(self.pass(
-                now_ms,
-                self.by_list(&asked.fob_id, time_ms),
-                asked.fob_id,
-                true,
-            ));
-        }
-        self.is_silent &= !matches!(input, Input::Order(_) | Input::List(_) | Input::Heard);
         match input {
-            Input::Fob(fob_id) => out.extend(self.on_fob(now_ms, time_ms, fob_id)),
-            Input::Order(order) if order.nonce == 0 && order.verdict() == Verdict::Open => {
-                self.open(now_ms)
-            }
-            Input::Order(order) => {
-                if let Some(asked) = self.asked.take_if(|_| order.nonce == self.nonce) {
-                    out.push(self.pass(now_ms, order.verdict(), asked.fob_id, false));
-                }
-            }
+            Input::Fob(fob_id) => out.push(self.on_fob(now_ms, time_ms, fob_id)),
+            Input::Open => self.open(now_ms),
             Input::List(list) => self.list = Some(list),
             Input::Exit(is_pressed) => {
                 if !std::mem::replace(&mut self.is_pressed, is_pressed) && is_pressed {
@@ -200,25 +156,13 @@ impl Doorkeeper {
                 let is_allowed = now_ms < self.open_until_ms + LATE_MS || self.is_unlocked();
                 self.contact.set(now_ms, is_open, is_allowed);
             }
-            Input::Heard | Input::Tick => {}
+            Input::Tick => {}
         }
         out.extend(self.follow_switch(now_ms, time_ms));
         if self.contact.has_news(now_ms) {
             out.push(Effect::Stands(self.contact.alarm()));
         }
         out
-    }
-
-    /// The effects of the step at `step_ms` were done only at `now_ms`. An opening or a signal that
-    /// began in that step still gets its full time.
-    pub fn catch_up(&mut self, step_ms: u64, now_ms: u64) {
-        let delay_ms = now_ms.saturating_sub(step_ms);
-        if self.open_until_ms == step_ms + self.times.open_ms {
-            self.open_until_ms += delay_ms;
-        }
-        if self.signs_ms.0 == step_ms {
-            self.signs_ms = (now_ms, self.signs_ms.1 + delay_ms);
-        }
     }
 
     /// A door that does not know the time stays locked. The first state is news, too: an alarm may
@@ -235,32 +179,6 @@ impl Doorkeeper {
         (self.is_to_be_unlocked.replace(wanted) != Some(wanted)).then_some(Effect::Unlocked(wanted))
     }
 
-    /// Whether nothing was heard since an access request went unanswered.
-    #[must_use]
-    pub fn is_silent(&self) -> bool {
-        self.is_silent
-    }
-
-    fn on_fob(&mut self, now_ms: u64, time_ms: Option<u64>, fob_id: Vec<u8>) -> Option<Effect> {
-        if self.is_silent && self.by_list(&fob_id, time_ms) == Verdict::Open {
-            return Some(self.pass(now_ms, Verdict::Open, fob_id, true));
-        }
-        // Who is impatient does not begin the wait anew.
-        if self.asked.is_some() {
-            return None;
-        }
-        self.nonce += 1;
-        self.asked = Some(Asked {
-            fob_id: fob_id.clone(),
-            until_ms: now_ms + self.times.ask_ms,
-        });
-        Some(Effect::AccessRequest {
-            fob_id,
-            nonce: self.nonce,
-            another: self.is_silent,
-        })
-    }
-
     fn by_list(&self, fob_id: &[u8], time_ms: Option<u64>) -> Verdict {
         match (&self.list, time_ms) {
             (None, _) => Verdict::NoList,
@@ -275,7 +193,8 @@ impl Doorkeeper {
         self.is_for_the_next = self.contact.is_open();
     }
 
-    fn pass(&mut self, now_ms: u64, verdict: Verdict, fob_id: Vec<u8>, offline: bool) -> Effect {
+    fn on_fob(&mut self, now_ms: u64, time_ms: Option<u64>, fob_id: Vec<u8>) -> Effect {
+        let verdict = self.by_list(&fob_id, time_ms);
         match verdict {
             Verdict::Open => self.open(now_ms),
             Verdict::NoList | Verdict::NoTime | Verdict::ListTooOld => {
@@ -286,7 +205,8 @@ impl Doorkeeper {
         Effect::Passed(Passage {
             fob_id,
             verdict: verdict.into(),
-            offline,
+            // Until a node has heard of it in time.
+            offline: true,
             ..Passage::default()
         })
     }

@@ -16,7 +16,7 @@ use dctrl_client::follow::{
     FollowError, Follower, FollowerConfig, NodeEndpoint, Position, RpcClient, RpcError, discovery,
 };
 use dctrl_proto::action::{Payload, Tag, has_tag};
-use dctrl_proto::v1::MachineHeartbeat;
+use dctrl_proto::v1::{DoorEntries, MachineHeartbeat};
 
 use crate::agent::Event;
 use crate::machine::{LogPosition, Sending};
@@ -89,6 +89,26 @@ pub(crate) fn searcher(
                 }
             }
             thread::sleep(SEARCH_PAUSE);
+        }
+    });
+    sender
+}
+
+/// Starts the thread that shows a door's entries to the nodes with these CURVE keys. It ends when the
+/// sender is dropped.
+pub(crate) fn entry_shower(
+    screen_context: &screen::ScreenContext<'_>,
+    events: SyncSender<Event>,
+) -> SyncSender<(Vec<Vec<u8>>, DoorEntries)> {
+    let (rpc, (sender, waiting)) = (rpc_client(screen_context), sync_channel(4));
+    thread::spawn(move || {
+        while let Ok(first) = waiting.recv() {
+            // Each has all that the one before had.
+            let (custodians, entries): (Vec<_>, _) = waiting.try_iter().last().unwrap_or(first);
+            let answered = |answer| drop(events.try_send(Event::Explained(answer)));
+            if let Err(error) = rpc.show_entries(&custodians, entries, answered) {
+                tracing::warn!(%error, "the access log was not shown to a data custodian");
+            }
         }
     });
     sender

@@ -8,6 +8,8 @@ use crate::v1::{Door, DoorHours, DoorList, Passage, Verdict};
 
 /// How many bytes of a fob's id an access list stores.
 pub const LISTED_BYTES: usize = 8;
+/// The longest `SealedLog.sealed`.
+pub const SEALED_LOG_BYTES_MAX: usize = 8_192 + 48;
 /// The size of an entry with opening hours: the id prefix, followed by a bit mask of the hours.
 pub const TIMED_BYTES: usize = LISTED_BYTES + size_of::<u16>();
 /// The most entries in a door's opening hours. Each has a bit in [`Times::During`].

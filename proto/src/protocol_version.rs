@@ -61,6 +61,7 @@ changes! {
     4 PartnerHistoryEnds: "Only the newest messages exchanged with a partner are kept, and a former partner can send few."
     4 TextsStayInPlace: "An encrypted text is accepted only in the club and the field for which it was encrypted."
     4 DataStaysWithClub: "A club's records about a member and its files are under the club's keys. Erasure waits for a debt, and keeps a ban."
+    4 DoorsDecideAlone: "A door decides about every fob from its list, and reports who came encrypted for its club."
 }
 
 impl Change {

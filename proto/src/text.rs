@@ -15,7 +15,7 @@ use ring::digest::{SHA256, digest};
 
 use crate::claim::parts;
 pub use crate::v1::Privacy;
-use crate::v1::{TextKey, TextOwner};
+use crate::v1::{TextKey, TextKeyKind, TextOwner};
 
 /// What a reader sees in the place of a text whose key was destroyed.
 pub const ERASED: &str = "[erased]";
@@ -221,10 +221,12 @@ impl TextKey {
 }
 
 impl TextOwner {
-    /// The name under which its keys are filed: the member's id, or `@` and the site's.
+    /// The name under which its keys are filed: the member's id, or else the site's after `@`, or
+    /// after `#` for its access log.
     #[must_use]
     pub fn name(&self) -> String {
         match self.member_id.as_str() {
+            "" if self.kind() == TextKeyKind::Log => format!("#{}", self.site_id),
             "" => format!("@{}", self.site_id),
             id => id.to_owned(),
         }

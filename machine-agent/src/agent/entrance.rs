@@ -1,18 +1,20 @@
-//! Performs what a door decides. The access log entry is in the journal before the lock opens.
+//! Performs what a door decides. The lock moves first, because writing to an SD card can take long.
 
 use std::sync::atomic::Ordering;
+use std::sync::mpsc::SyncSender;
 
-use dctrl_client::follow::{Rosters, Verified};
+use dctrl_client::follow::Verified;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{Passage, Verdict};
+use dctrl_proto::v1::{DoorEntries, Passage, Verdict};
 
 use super::{Agent, AgentError};
-use crate::clock;
-use crate::config::Config;
+use crate::door::log::Log;
 use crate::door::memory::Memory;
 use crate::door::openings::{Opening, Openings};
 use crate::door::{CONTACT, Doorkeeper, EXIT, Effect, Input, Times};
 use crate::machine::Report;
+use crate::screen::ScreenContext;
+use crate::{clock, link};
 
 /// The name under which the switch is reported.
 const LOCK: &str = "open-to-everyone";
@@ -24,13 +26,16 @@ pub(super) struct Entrance {
     pub(super) doorkeeper: Doorkeeper,
     memory: Memory,
     openings: Openings,
+    log: Log,
+    to_custodians: SyncSender<(Vec<Vec<u8>>, DoorEntries)>,
     /// Of lock and signal.
     lines: [Option<u32>; 2],
     are_on: [bool; 2],
 }
 
 impl Entrance {
-    pub(super) fn open(config: &Config, rosters: &Rosters) -> Result<Option<Self>, AgentError> {
+    pub(super) fn open(context: &ScreenContext<'_>, events: &SyncSender<super::Event>) -> Result<Option<Self>, AgentError> {
+        let (config, rosters) = (context.config, &context.rosters);
         if !config.is_door() {
             return Ok(None);
         }
@@ -44,7 +49,6 @@ impl Entrance {
         .map_err(AgentError::Memory)?;
         let times = Times {
             open_ms: door.open_ms,
-            ask_ms: door.ask_ms,
             held_ms: door.held_s * 1000,
             can_stay_unlocked: door.can_stay_unlocked,
         };
@@ -52,11 +56,9 @@ impl Entrance {
             .sensor
             .iter()
             .find(|row| row.name.eq_ignore_ascii_case(EXIT));
-        let mut doorkeeper = Doorkeeper::new(
-            times,
-            exit.is_some(),
-            getrandom::u64().map_err(AgentError::Randomness)?,
-        );
+        let mut doorkeeper = Doorkeeper::new(times, exit.is_some());
+        let mut log = Log::open(&config.journal, &config.machine);
+        log.begin_with(list.as_ref().and_then(|it| it.log_key.as_ref()));
         // Only a line reports its state at the start.
         doorkeeper.step(
             0,
@@ -69,6 +71,8 @@ impl Entrance {
             doorkeeper,
             memory,
             openings: Openings::open(&config.journal),
+            log,
+            to_custodians: link::entry_shower(context, events.clone()),
             lines: [door.lock_line, door.signal_line],
             are_on: [false; 2],
         }))
@@ -133,15 +137,34 @@ impl Agent {
                     (entrance.memory.note_unlocking(list)).map_err(AgentError::Memory)?;
                 }
                 (entrance.doorkeeper).set_late(!entrance.memory.may_unlock(list));
+                self.with_log(|log| log.follow(list.log_key.as_ref()))?;
                 Input::List(list.clone())
             }
-            // The nonce of an access request shows by itself that its answer is fresh.
-            Some(Event::Door(order)) if is_fresh || (order.nonce != 0 && !frame.superseded) => {
-                Input::Order(*order)
+            Some(Event::Door(order))
+                if is_fresh && order.nonce == 0 && order.verdict() == Verdict::Open =>
+            {
+                Input::Open
             }
-            _ => Input::Heard,
+            _ => Input::Tick,
         };
         self.at_door(input)
+    }
+
+    /// Changes the access log, and reports what that gives. After a crash it may be reported again.
+    pub(super) fn with_log(
+        &mut self,
+        change: impl FnOnce(&mut Log) -> Vec<Report>,
+    ) -> Result<(), AgentError> {
+        let Some(entrance) = &mut self.entrance else {
+            return Ok(());
+        };
+        let reports = change(&mut entrance.log);
+        if let Some(due) = entrance.log.to_show(clock::now().boot_ms) {
+            drop(entrance.to_custodians.try_send(due));
+        }
+        self.report(reports)?;
+        let saved = self.entrance.as_mut().map(|it| it.log.save());
+        saved.unwrap_or(Ok(())).map_err(AgentError::Memory)
     }
 
     pub(super) fn at_door(&mut self, input: Input) -> Result<(), AgentError> {
@@ -151,25 +174,18 @@ impl Agent {
         let certified_ms = self.machine.time_ms(now);
         (entrance.openings.begin(certified_ms)).map_err(AgentError::Memory)?;
         let time_ms = (entrance.memory.time_ms(now, certified_ms)).map_err(AgentError::Memory)?;
-        for effect in entrance.doorkeeper.step(now.boot_ms, time_ms, input) {
+        let effects = (entrance.doorkeeper).step(clock::now().boot_ms, time_ms, input);
+        self.move_lock()?;
+        for effect in effects {
             let report = match effect {
-                Effect::AccessRequest {
-                    fob_id,
-                    nonce,
-                    another,
-                } => {
-                    self.send(self.machine.access_request(now, fob_id, nonce, another));
+                Effect::Passed(mut passage) => {
+                    let verdict = passage.verdict();
+                    tracing::info!("{}", dctrl_ui::features::door::why(verdict));
+                    self.broker.iter().for_each(|it| it.answer_door(verdict == Verdict::Open));
+                    self.screen.iter().for_each(|it| it.screen_state.show_verdict(verdict));
+                    passage.time_ms = time_ms.unwrap_or(now.wall_ms);
+                    self.with_log(|log| Vec::from_iter(log.add(passage)))?;
                     None
-                }
-                Effect::Passed(passage) => {
-                    tracing::info!("{}", dctrl_ui::features::door::log_entry(&passage));
-                    let is_open = passage.verdict() == Verdict::Open;
-                    self.broker.iter().for_each(|it| it.answer_door(is_open));
-                    Some(Report {
-                        sensor: "fob".to_owned(),
-                        passage: Some(passage),
-                        ..Report::default()
-                    })
                 }
                 Effect::Unlocked(is_wanted) => self.on_switch(is_wanted),
                 Effect::Stands(None) => {
@@ -203,13 +219,9 @@ impl Agent {
                 ..report
             }))?;
         }
-        // The log is written before the lock moves, which can take a while on an SD card.
-        if let Some(entrance) = &mut self.entrance {
-            entrance
-                .doorkeeper
-                .catch_up(now.boot_ms, clock::now().boot_ms);
-        }
-        self.move_lock()
+        // Without a network, entries wait for the key that will be the newest then.
+        let online_ms = certified_ms.filter(|_| !self.machine.lacks_quorum(now));
+        self.with_log(|log| online_ms.map(|ms| log.batches(ms)).unwrap_or_default())
     }
 
     /// The door is to be open to everyone, or no longer. It is an alarm if it cannot be.

@@ -327,15 +327,6 @@ pub const SCHEMA: &[Key] = &[
          A strike that is not rated for continuous power will overheat.",
     ),
     Key::with_default(
-        "door.ask_ms",
-        Kind::Integer {
-            min: 100,
-            max: 10_000,
-        },
-        "1500",
-        "How long to wait for the nodes before the door uses its offline list.",
-    ),
-    Key::with_default(
         "door.held_s",
         Kind::Integer {
             min: 0,

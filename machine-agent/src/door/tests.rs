@@ -27,12 +27,10 @@ impl Bench {
         let door = Doorkeeper::new(
             Times {
                 open_ms: 5_000,
-                ask_ms: 1_500,
                 held_ms: 60_000,
                 can_stay_unlocked: true,
             },
             has_exit_button,
-            0,
         );
         let mut bench = Self {
             door,
@@ -56,73 +54,35 @@ impl Bench {
         self.step(Input::Fob(vec![fob; 32]))
     }
 
-    fn answer(&mut self, nonce: u64, verdict: Verdict) -> Vec<Effect> {
-        self.step(Input::Order(DoorOrder {
-            nonce,
-            verdict: verdict.into(),
-            ..DoorOrder::default()
-        }))
-    }
-
     fn is_open(&self) -> bool {
         self.door.lines(self.now_ms)[0]
     }
 }
 
-fn passed(fob: u8, verdict: Verdict, offline: bool) -> [Effect; 1] {
+fn passed(fob: u8, verdict: Verdict) -> [Effect; 1] {
     [Effect::Passed(Passage {
         fob_id: vec![fob; 32],
         verdict: verdict.into(),
-        offline,
+        offline: true,
         ..Passage::default()
     })]
 }
 
 #[test]
-fn the_answer_to_this_very_request_counts_and_beats_the_list() {
+fn the_list_decides_at_once_and_a_new_one_counts_from_its_arrival() {
     let mut bench = Bench::new(false);
-    bench.tap(1);
-    assert_eq!(
-        bench.answer(1, Verdict::Revoked),
-        passed(1, Verdict::Revoked, false)
-    );
-    assert_eq!(bench.wait(2_000), []);
-    bench.tap(2);
-    bench.answer(1, Verdict::Open);
+    assert_eq!(bench.tap(2), passed(2, Verdict::NotListed));
     assert!(!bench.is_open());
-    assert_eq!(
-        bench.answer(2, Verdict::Open),
-        passed(2, Verdict::Open, false)
-    );
+    assert_eq!(bench.tap(1), passed(1, Verdict::Open));
     bench.wait(4_999);
     assert!(bench.is_open());
-    bench.answer(2, Verdict::Open);
     bench.wait(1);
+    bench.step(Input::List(DoorList {
+        fobs: vec![3; 8],
+        ..list()
+    }));
+    assert_eq!(bench.tap(1), passed(1, Verdict::NotListed));
     assert!(!bench.is_open());
-}
-
-#[test]
-fn a_late_answer_opens_nothing() {
-    let mut bench = Bench::new(false);
-    bench.tap(2);
-    bench.now_ms += 1_500;
-    assert_eq!(
-        bench.answer(1, Verdict::Open),
-        passed(2, Verdict::NotListed, true)
-    );
-    assert!(!bench.is_open());
-}
-
-#[test]
-fn without_a_network_only_the_first_one_waits() {
-    let mut bench = Bench::new(false);
-    bench.tap(1);
-    bench.wait(1_000);
-    bench.tap(1);
-    assert_eq!(bench.wait(500), passed(1, Verdict::Open, true));
-    assert_eq!(bench.tap(3), passed(3, Verdict::Open, true));
-    bench.step(Input::Heard);
-    assert!(matches!(bench.tap(3)[..], [Effect::AccessRequest { .. }]));
 }
 
 #[test]
@@ -137,8 +97,7 @@ fn in_doubt_it_stays_closed_and_gives_five_signs() {
             ..Bench::new(false)
         };
         bench.door.list = list;
-        bench.tap(1);
-        assert_eq!(bench.wait(1_500), passed(1, verdict, true));
+        assert_eq!(bench.tap(1), passed(1, verdict));
         let mut lines: Vec<_> = (0..9_000)
             .map(|ms| bench.door.lines(bench.now_ms + ms))
             .collect();
@@ -168,7 +127,7 @@ fn the_exit_button_needs_no_time_and_the_lock_falls_in_with_the_door() {
 fn who_is_let_in_while_it_falls_shut_still_gets_in() {
     let mut bench = Bench::new(false);
     bench.step(Input::Contact(true));
-    bench.answer(0, Verdict::Open);
+    bench.step(Input::Open);
     bench.step(Input::Contact(false));
     assert!(bench.is_open());
 }
@@ -251,13 +210,7 @@ fn opening_hours_hold_without_a_network() {
         (17, Verdict::ListTooOld),
     ] {
         bench.time_ms = Some(minute * 60_000);
-        let mut effects = bench.tap(2);
-        effects.extend(bench.wait(1_500));
-        assert_eq!(
-            effects[effects.len() - 1..],
-            passed(2, verdict, true),
-            "{minute}"
-        );
+        assert_eq!(bench.tap(2), passed(2, verdict), "{minute}");
     }
 }
 
@@ -298,26 +251,11 @@ fn a_door_that_is_open_to_everyone_raises_no_alarm_and_locks_by_itself() {
 
 #[test]
 fn a_restarted_door_says_that_it_is_not_open_to_everyone_so_that_an_old_alarm_ends() {
-    let mut door = Doorkeeper::new(Bench::new(false).door.times, false, 0);
+    let mut door = Doorkeeper::new(Bench::new(false).door.times, false);
     assert_eq!(door.step(1, None, Input::List(list())), []);
     assert_eq!(
         door.step(2, Some(0), Input::Tick),
         [Effect::Unlocked(false)]
     );
     assert_eq!(door.step(3, Some(1), Input::Tick), []);
-}
-
-#[test]
-fn a_slow_disk_does_not_shorten_an_opening_and_later_delays_do_not_lengthen_it() {
-    let mut bench = Bench::new(false);
-    bench.tap(1);
-    assert_eq!(bench.wait(1_500), passed(1, Verdict::Open, true));
-    for delay_ms in [4_000, 2_000] {
-        bench.door.catch_up(bench.now_ms, bench.now_ms + delay_ms);
-        bench.wait(delay_ms + 1);
-    }
-    bench.wait(2_997);
-    assert!(bench.is_open());
-    bench.wait(1);
-    assert!(!bench.is_open());
 }

@@ -107,6 +107,9 @@ pub struct Report {
     /// The access log entry, for a fob or a door.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub passage: Option<Passage>,
+    /// A batch of the access log.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub log: Option<dctrl_proto::v1::SealedLog>,
     /// The coins and notes that were moved.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cash: Option<CashMoved>,

@@ -6,7 +6,7 @@
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::{
-    ActionBody, DoorKnock, MachineHeartbeat, MachineReceipt, MachineReport, SignedAction,
+    ActionBody, MachineHeartbeat, MachineReceipt, MachineReport, SignedAction,
 };
 use prost::Message;
 use ring::digest::{SHA256, digest};
@@ -49,7 +49,7 @@ pub(super) struct Beat {
     /// When the first one was submitted that no certified frame has followed.
     pub(super) unanswered_since_ms: Option<u64>,
     wanted: bool,
-    /// The door or the screen doubts that the federation works, until a certified frame comes.
+    /// The screen doubts that the federation works, until a certified frame comes.
     awaits_frame: bool,
     /// Until then, signs of life are enough.
     pub(super) renew_at_ms: u64,
@@ -242,22 +242,6 @@ impl Machine {
         }));
     }
 
-    /// A door's question about a fob.
-    #[must_use]
-    pub fn access_request(&self, now: Now, fob_id: Vec<u8>, nonce: u64, another: bool) -> Sending {
-        let access_request = DoorKnock {
-            machine_id: self.settings.machine_id.clone(),
-            fob_id,
-            nonce,
-        };
-        Sending {
-            name: DoorKnock::NAME,
-            action: self.sign(now, HEARTBEAT_LIFE_MS, &access_request).0,
-            another,
-            sign_of_life: None,
-        }
-    }
-
     fn fresh_nonce(&mut self, now: Now) -> Vec<u8> {
         self.nonce_count += 1;
         let seed = [
@@ -349,6 +333,7 @@ impl Machine {
                     words: shortened(&report.words),
                     alarm: report.alarm,
                     passage: report.passage.clone(),
+                    log: report.log.clone(),
                     cash: report.cash.clone(),
                     sale: report.sale.as_deref().cloned(),
                     undone_sale_id: report.undone_sale_id.clone(),

@@ -1,6 +1,8 @@
 //! Decrypts the personal texts in an answer, as far as this node can and the reader may.
 
-use std::cell::RefCell;
+mod access_log;
+
+use std::cell::{Ref, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -91,21 +93,23 @@ impl<'s> Decryptor<'s> {
         details.add_entries(self.club_entries(person, &record).unwrap_or_default());
     }
 
+    /// A key that still exists, with its cipher if this node has it.
+    fn key(&self, id: &str) -> Option<Ref<'_, (TextKey, Option<TextCipher>)>> {
+        if !self.keys.borrow().contains_key(id) {
+            let key = query::text_key(self.state, id)?;
+            let cipher = self.keyring.as_ref().and_then(|it| it.cipher(&key));
+            self.keys.borrow_mut().insert(id.to_owned(), (key, cipher));
+        }
+        Some(Ref::map(self.keys.borrow(), |keys| &keys[id]))
+    }
+
     fn content_if(
         &self,
         encrypted: &Encrypted,
         may_read: impl Fn(&TextKey, &TextReaders) -> bool,
     ) -> Result<TextContent, String> {
-        let mut keys = self.keys.borrow_mut();
-        if !keys.contains_key(&encrypted.key_id) {
-            let key = query::text_key(self.state, &encrypted.key_id).ok_or(ERASED)?;
-            let cipher = self
-                .keyring
-                .as_ref()
-                .and_then(|keyring| keyring.cipher(&key));
-            keys.insert(key.id.clone(), (key, cipher));
-        }
-        let (key, cipher) = &keys[&encrypted.key_id];
+        let held = self.key(&encrypted.key_id).ok_or(ERASED)?;
+        let (key, cipher) = &*held;
         let Some(cipher) = cipher else {
             let holders = query::text_key_holders(self.state, key);
             let holders: Vec<&str> = holders.iter().map(String::as_str).collect();

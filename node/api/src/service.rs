@@ -288,11 +288,11 @@ impl Dctrl for Service {
     }
 
     async fn list_fobs(&self, request: Request<ListFobsRequest>) -> Answer<FobList> {
-        self.query(EVERYTHING, request, query::fobs).await
+        self.fobs(request).await
     }
 
     async fn list_passages(&self, request: Request<ListPassagesRequest>) -> Answer<PassageList> {
-        self.query(EVERYTHING, request, query::access_log).await
+        self.access_log(request).await
     }
 
     async fn get_pick_list(&self, request: Request<GetPickListRequest>) -> Answer<PickList> {

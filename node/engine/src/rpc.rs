@@ -73,6 +73,10 @@ impl RpcHandler {
             Some(Request::SignOfLife(beat)) => {
                 self.sign_of_life(caller, &beat).map(Reply::Submitted)
             }
+            Some(Request::Entries(entries)) => {
+                query::note_door_entries(&self.store.snapshot(), clock::now_ms(), caller, entries)
+                    .map(Reply::Entries)
+            }
             Some(Request::GetReceipt(wanted)) => self.receipt(&wanted),
             Some(Request::GetAction(wanted)) => self.action(&wanted).map(Reply::Action),
             Some(Request::GetFacts(wanted)) => self.facts(caller, &wanted).map(Reply::Facts),

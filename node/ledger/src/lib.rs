@@ -93,6 +93,8 @@ static SINCE_VERSION_4: &[&Feature] = &[
     &federation::bounds::SINCE_VERSION_4,
     &club::club_data::FEATURE,
     &hosting::files::KEYS,
+    &identity::texts::log_keys::FEATURE,
+    &club::doors::sealed_log::FEATURE,
 ];
 
 static IN_EVERY_VERSION: &[&Feature] = &[

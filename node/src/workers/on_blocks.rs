@@ -17,6 +17,7 @@ use dctrl_workers::{
     cards::{CardWorker, Cards},
     clear_texts::ClearTextWorker,
     club_records::ClubRecordWorker,
+    log_keys::LogKeyWorker,
     custody::CustodyWorker,
     doubts::DoubtWorker,
     email::{Links, OutboxSender},
@@ -97,6 +98,7 @@ impl Starter<'_> {
             self.start("custody", custody)?,
             self.start("clear-texts", ClearTextWorker::new(self.client()))?,
             self.start("club-records", ClubRecordWorker::new(self.client(), vault()))?,
+            self.start("log-keys", LogKeyWorker::new(self.client()))?,
         ];
         if let Some(mail) = started.mail.clone() {
             let links = Links {

@@ -10,6 +10,7 @@ pub mod biller;
 pub mod cards;
 pub mod clear_texts;
 pub mod club_records;
+pub mod log_keys;
 pub mod custody;
 pub mod deadlines;
 pub mod doubts;

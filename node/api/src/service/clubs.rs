@@ -4,7 +4,7 @@ use dctrl_ledger::{audience::Reader, query};
 use std::sync::Arc;
 use tonic::{Request, Status};
 
-use dctrl_proto::v1::{
+use dctrl_proto::v1::{FobList, ListFobsRequest, ListPassagesRequest, PassageList, 
     ApiKey, GetMembershipRequest, GetReportRequest, ListMembershipsRequest, MembershipList,
     MembershipReply, MembershipView, Refusal, RefusalCode, Report,
 };
@@ -78,6 +78,26 @@ impl Service {
             if let Reader::Program(key) = reader {
                 for_program(key, &mut list.views)?;
             }
+            Ok(list)
+        })
+        .await
+    }
+
+    pub(super) async fn fobs(&self, request: Request<ListFobsRequest>) -> Answer<FobList> {
+        let asker = self.asker_for(EVERYTHING, &request)?;
+        self.read_texts(asker, move |snapshot, reader, decryptor| {
+            let mut list = query::fobs(snapshot, reader, request.get_ref())?;
+            decryptor.add_last_uses(&mut list.fobs);
+            Ok(list)
+        })
+        .await
+    }
+
+    pub(super) async fn access_log(&self, request: Request<ListPassagesRequest>) -> Answer<PassageList> {
+        let (asker, asked) = (self.asker_for(EVERYTHING, &request)?, request.into_inner());
+        self.read_texts(asker, move |snapshot, reader, decryptor| {
+            let mut list = query::access_log(snapshot, reader, &asked)?;
+            decryptor.add_to_log(&asked.machine_id, asked.limit, &mut list.passages);
             Ok(list)
         })
         .await

@@ -284,6 +284,7 @@ impl Service {
                 ..MembershipView::default()
             }];
             wish.grant(snapshot, &mut view)?;
+            data.access_log.extend(decryptor.entries_of(&id));
             query::hide_hidden_fields(snapshot, &caller, &mut data.changes);
             data.addressees = wish.addressees(snapshot, &id)?.into_values().collect();
             data.changes.extend(wish.history(snapshot, &id)?.concat());

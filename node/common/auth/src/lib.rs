@@ -12,6 +12,7 @@
 //! `Debug` output never contains a secret.
 
 pub mod api_key;
+pub mod door_log;
 pub mod file_key;
 mod identity;
 pub mod invitation;

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use dctrl_proto::text::{Encrypted, PADDING_BYTES, commitment};
-use dctrl_proto::v1::{DataKeeper, TextContent, TextKey, TextKeyAdd, TextOwner, TextReaders};
+use dctrl_proto::v1::{DataKeeper, TextContent, TextKey, TextKeyAdd, TextKeyKind, TextOwner, TextReaders};
 use prost::Message;
 use ring::aead::{AES_256_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 use ring::digest::{SHA256, digest};
@@ -30,14 +30,19 @@ pub struct TextCipher {
     key_id: String,
     cipher: LessSafeKey,
     salts: hmac::Key,
+    /// Opens what doors have encrypted for the public key that follows from it.
+    pub(crate) log_secret: Key,
 }
 
 impl TextCipher {
     fn new(key_id: String, key: &Key) -> Self {
         let key = hmac::Key::new(hmac::HMAC_SHA256, &key[..]);
         let cipher = UnboundKey::new(&AES_256_GCM, hmac::sign(&key, b"cipher").as_ref());
+        let mut log_secret = Key::default();
+        log_secret.copy_from_slice(hmac::sign(&key, b"log").as_ref());
         Self {
             key_id,
+            log_secret,
             cipher: LessSafeKey::new(cipher.expect("SHA-256 has 32 bytes")),
             salts: hmac::Key::new(hmac::HMAC_SHA256, hmac::sign(&key, b"salts").as_ref()),
         }
@@ -47,15 +52,20 @@ impl TextCipher {
     #[must_use]
     pub fn generate(owner: &TextOwner, custodians: &[DataKeeper]) -> (Self, TextKeyAdd) {
         let key = Key::new(random());
-        let add = TextKeyAdd {
+        let mut add = TextKeyAdd {
             owner: Some(owner.clone()),
             check: check(&key, owner),
             wraps: custodians
                 .iter()
                 .filter_map(|one| sealed::wrap(&key, one))
                 .collect(),
+            public_key: Vec::new(),
         };
-        (Self::new(TextKey::id_of(owner, &add.check), &key), add)
+        let cipher = Self::new(TextKey::id_of(owner, &add.check), &key);
+        if owner.kind() == TextKeyKind::Log {
+            add.public_key = curve_public_of(&cipher.log_secret).to_vec();
+        }
+        (cipher, add)
     }
 
     /// Encrypts a text, and returns its salt too. Equal texts give equal results only for the same

@@ -104,8 +104,8 @@ fn from_the_best(
 pub struct ReplicationWorker {
     client: NodeClient,
     hosting: Arc<Hosting>,
-    /// The last events about files and add-ons, as of the last round.
-    seen: [Option<TopicCursor>; 2],
+    /// The last events about files, add-ons and clubs, as of the last round.
+    seen: [Option<TopicCursor>; 3],
     round_at: Instant,
     verified_at: Instant,
 }
@@ -166,9 +166,10 @@ impl ReplicationWorker {
     }
 }
 
-/// When one of these changes, a round is due at once. An add-on may need files to boot from.
-fn last_events(state: &dyn StateRead) -> [Option<TopicCursor>; 2] {
-    ["file", "addon"].map(|topic| query::last_event(state, topic))
+/// When one of these changes, a round is due at once. An add-on may need files to boot from,
+/// and a new club has files to encrypt.
+fn last_events(state: &dyn StateRead) -> [Option<TopicCursor>; 3] {
+    ["file", "addon", "club"].map(|topic| query::last_event(state, topic))
 }
 
 /// Once a day, starts reading all files in the background. A damaged one is removed, so that a later

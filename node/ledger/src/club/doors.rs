@@ -12,6 +12,7 @@ pub(crate) mod closing;
 pub(super) mod lists;
 mod retention;
 mod reviews;
+pub(crate) mod sealed_log;
 
 use dctrl_proto::door::Times;
 use dctrl_proto::site::is_admin_role;
@@ -58,7 +59,7 @@ pub(crate) static FEATURE: Feature = Feature {
     access_reported: access_log::reported,
     awaits_heartbeat: |view, machine, _| {
         let door = machine_records::door(view.state, &machine.id);
-        door.is_some_and(|door| lists::is_old(&door, view.time_ms))
+        door.is_some_and(|door| lists::is_old(&door, view))
     },
     watched: &[machine_records::DOORS],
     ..Feature::NONE

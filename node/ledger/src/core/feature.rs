@@ -140,6 +140,8 @@ pub(crate) struct Feature {
     /// A machine reported an access request made at the given time. Called after the report's
     /// reading is saved, and before its cash is.
     pub(crate) access_reported: fn(&mut Scope<'_>, &MachineId, &Passage, u64),
+    /// A machine has reported an encrypted part of its access log.
+    pub(crate) log_reported: fn(&mut Scope<'_>, &Machine, &dctrl_proto::v1::SealedLog),
     /// A machine has sent a heartbeat.
     pub(crate) machine_heard: fn(&mut Scope<'_>, &Machine, &MachineHeartbeat),
     /// A machine reports a sale that it made offline, or one that was undone.
@@ -286,6 +288,7 @@ impl Feature {
         share_accrued: |_, _, _, _| {},
         debt_settled: |_, _| {},
         condition_changed: |_, _, _| {},
+        log_reported: |_, _, _| {},
         access_reported: |_, _, _, _| {},
         machine_heard: |_, _, _| {},
         sale_reported: |_, _, _| {},

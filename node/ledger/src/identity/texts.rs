@@ -11,6 +11,7 @@ mod actions {
 mod allowance;
 pub(crate) mod binding;
 pub(crate) mod erasure;
+pub(crate) mod log_keys;
 pub(crate) mod query;
 
 pub(crate) use allowance::recount;

@@ -3,7 +3,7 @@
 use dctrl_proto::site::{Permission, is_admin_role, permits};
 use dctrl_proto::text::Encrypted;
 use dctrl_proto::v1::{
-    CredentialOrigin, MemberId, Membership, SiteId, SiteMember, TextKey, TextKeyKind, TextReaders,
+    CredentialOrigin, MemberId, Membership, Passage, SiteId, SiteMember, TextKey, TextKeyKind, TextReaders,
 };
 
 use crate::StateRead;
@@ -92,6 +92,24 @@ impl Viewer {
                 .sites
                 .iter()
                 .any(|row| row.roles.iter().any(|role| is_admin_role(role)) && is_of_club(row))
+    }
+
+    /// Whether they may read all of a site's access log. `made_for` is the club whose key it is under.
+    #[must_use]
+    pub fn reads_log(&self, state: &dyn StateRead, site_id: &SiteId, made_for: Option<&SiteId>) -> bool {
+        // What was recorded before a site left its club stays with that club.
+        let left = made_for.filter(|it| **it != club_id(state, site_id));
+        let site_id = left.unwrap_or(site_id);
+        let reads = |row: &SiteMember| row.site_id == site_id && permits(&row.roles, Permission::Read);
+        self.reads_all || self.sites.iter().any(reads)
+    }
+
+    /// Whether an entry of an access log at this site is their own.
+    #[must_use]
+    pub fn has_made(&self, state: &dyn StateRead, site_id: &SiteId, entry: &Passage) -> bool {
+        !self.member_id.is_empty()
+            && entry.member_id == self.member_id
+            && self.only_club.iter().all(|it| *it == club_id(state, site_id))
     }
 
     /// Whether the viewer may read a text that is encrypted with `key` and addressed to `readers`.

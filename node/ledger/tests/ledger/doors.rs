@@ -1,7 +1,8 @@
-//! Doors. After each block the audit compares every list with the answer to an access request.
+//! Doors. After each block the audit compares every list with who may enter.
 
 mod hours;
 mod recovery;
+mod sealed_log;
 
 pub(crate) use hours::hours_actions;
 
@@ -10,7 +11,7 @@ use dctrl_ledger::{StateRead, query};
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::decision::Kind;
 use dctrl_proto::v1::{
-    DoorList, DoorOrder, Fob, KeyLimits, ListPassagesRequest, MachineReport, Passage, Verdict,
+    DoorEntries, DoorList, Fob, KeyLimits, ListPassagesRequest, MachineReport, Passage, Verdict,
 };
 use prost::Message;
 use serde_json::{Value, json};
@@ -63,28 +64,31 @@ fn list(all: &Federation) -> DoorList {
         .unwrap()
 }
 
-/// At once for an access request, and two seconds later on the list.
+/// What the log of a door, which has this key, says if that door refuses a fob.
+pub(crate) fn reason(all: &Federation, door: &str, fob_id: Vec<u8>) -> Verdict {
+    let machine = query::machine(&all.state, &door.into()).unwrap();
+    let said = DoorEntries {
+        machine_id: machine.id,
+        passages: vec![Passage {
+            time_ms: all.now_ms,
+            fob_id,
+            verdict: Verdict::NotListed.into(),
+            ..Passage::default()
+        }],
+        ..DoorEntries::default()
+    };
+    let key = machine.curve_key.try_into().unwrap();
+    let answer = query::note_door_entries(&all.state, all.now_ms, &key, said).unwrap();
+    match answer.passages[0].verdict() {
+        Verdict::NotListed => Verdict::Open,
+        verdict => verdict,
+    }
+}
+
+/// At once for the access log, and two seconds later at the latest on the list.
 #[track_caller]
 pub(crate) fn expect(all: &mut Federation, number: u128, verdict: Verdict) {
-    all.does(
-        DOOR,
-        "door.knock",
-        merged(id(number), json!({"machine_id": "front", "nonce": 5})),
-    );
-    let orders: Vec<_> = all
-        .outputs()
-        .into_iter()
-        .filter(|body| body.topic == "machine.front.door")
-        .filter_map(|body| body.event)
-        .collect();
-    assert_eq!(
-        orders,
-        [Event::Door(DoorOrder {
-            nonce: 5,
-            verdict: verdict.into(),
-            ..DoorOrder::default()
-        })]
-    );
+    assert_eq!(reason(all, "front", tap(number).id()), verdict);
     all.wait(2_000);
     let listed = match verdict {
         Verdict::Open | Verdict::OutsideHours => verdict,
@@ -174,13 +178,20 @@ fn a_list_is_renewed_while_the_door_is_heard() {
     beat(&mut all);
     assert_eq!(list(&all).ends_ms, all.now_ms + 24 * HOUR);
     all.does(OPERATOR, "door.set", rules(json!({"offline_hours": 0})));
-    assert_eq!(
-        list(&all),
-        DoorList {
-            ends_ms: all.now_ms,
-            ..DoorList::default()
-        }
-    );
+    assert_eq!(list(&all).ends_ms, all.now_ms + HOUR);
+    expect(&mut all, 1, Verdict::Open);
+}
+
+#[test]
+fn a_blocked_fob_leaves_the_list_in_the_same_block_and_no_door_can_ask() {
+    let mut all = hall();
+    all.wait(2_000);
+    all.wait(2_000);
+    assert!(!list(&all).fobs.is_empty());
+    all.does(BOB, "fob.revoke", id(1));
+    assert!(list(&all).fobs.is_empty());
+    let question = merged(id(1), json!({"machine_id": "front", "nonce": 5}));
+    assert_eq!(all.says(DOOR, "door.knock", &question), "door.decides");
 }
 
 #[test]

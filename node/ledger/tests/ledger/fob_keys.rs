@@ -34,21 +34,12 @@ fn add_gate(mut all: Federation) -> Federation {
     all
 }
 
-/// Holds a fob to the gate, which asks and then reports what it did.
+/// Holds a fob to the gate, which reports what it did.
 fn hold(all: &mut Federation, fob: &Tap) -> Verdict {
-    let fob_id = hex::encode(fob.id());
-    all.does(
-        GATE,
-        "door.knock",
-        json!({"machine_id": "gate", "nonce": 5, "fob_id": fob_id}),
-    );
-    let verdict = all.outputs().into_iter().find_map(|body| match body.event {
-        Some(Event::Door(order)) => Some(order.verdict()),
-        _ => None,
-    });
-    let passage = json!({"fob_id": fob_id, "verdict": format!("{:?}", verdict.unwrap())});
+    let verdict = crate::doors::reason(all, "gate", fob.id());
+    let passage = json!({"fob_id": hex::encode(fob.id()), "verdict": format!("{verdict:?}")});
     all.report("gate", GATE, passage);
-    verdict.unwrap()
+    verdict
 }
 
 fn allow() -> Value {

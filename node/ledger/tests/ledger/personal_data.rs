@@ -1,5 +1,7 @@
 //! Text keys, erasure, the expiry of traces, and the last data custodian.
 
+mod ownership;
+
 use dctrl_ledger::audience::Reader;
 use dctrl_ledger::personal::{Viewer, signed_by};
 use dctrl_ledger::{StateRead, query};

@@ -170,11 +170,7 @@ fn card(admin: &Admin, view: &MachineView, groups: &[(String, String)]) -> Marku
         ),
         (
             t!("doors-without-network"),
-            if *offline_hours == 0 {
-                t!("doors-it-stays-closed")
-            } else {
-                t!("doors-fobs-work-for-hours", offline_hours = offline_hours)
-            },
+            t!("doors-fobs-work-for-hours", offline_hours = (*offline_hours).max(1)),
         ),
     ];
     let content = html! {

@@ -17,6 +17,7 @@ mod cards;
 mod chain;
 mod checkout;
 mod club;
+mod club_data;
 mod commands;
 mod community;
 mod contracts;

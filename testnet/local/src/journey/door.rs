@@ -5,6 +5,7 @@ pub(super) mod front;
 mod hours;
 mod listed;
 mod paying;
+mod privacy;
 
 use std::fs;
 use std::time::Duration;
@@ -52,7 +53,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
         phone.touch(touched).await?;
     }
     phone.shows("Blocked.").await?;
-    let revoked = front.refuses(&screen, RED, "is blocked").await?;
+    let revoked = front.refuses(&screen, RED, "does not open").await?;
     phone.touch("#open-front").await?;
     front.gives_way().await?;
 
@@ -79,6 +80,8 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     block(federation, &admin_browser).await?;
     story.step("A club's list brings more fobs");
     listed::go(federation, &mut front).await?;
+    story.step("Only the club's data custodian knows that Bob came, also after a restart");
+    privacy::go(federation, &mut front).await?;
     hours::go(federation, &mut front, [&screen, &admin_browser], story).await?;
     for browser in [screen, admin_browser, phone] {
         browser.close().await?;
@@ -153,7 +156,7 @@ async fn offline(
     story.step("The network fails, and then the power: her fob opens, the lost one does not");
     front.network(false);
     front.opens_for(BLUE).await?;
-    front.refuses(screen, RED, "not on the door's list").await?;
+    front.refuses(screen, RED, "does not open").await?;
     front.power_cut(screen, Some(48)).await?;
     front.opens_for(BLUE).await?;
 
@@ -167,6 +170,8 @@ async fn offline(
         .await?;
 
     story.step("The network is back, and the door tells what has happened");
+    // An entry that a node hears of within five seconds does not count as made without a network.
+    tokio::time::sleep(Duration::from_secs(5)).await;
     front.network(true);
     prints(federation, LOG, "did not know the time").await?;
     let log: PassageList = serde_json::from_value(federation.cli().line(LOG).await?)?;

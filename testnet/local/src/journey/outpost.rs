@@ -70,6 +70,10 @@ impl Outpost {
         Ok(())
     }
 
+    pub(super) fn stop(&mut self) {
+        self.agent = None;
+    }
+
     pub(super) fn network(&self, works: bool) {
         self.relays.set(
             LINK,

@@ -5,6 +5,7 @@
 //! answered is asked first the next time. Handing in twice is harmless,
 //! because an action's id is its content.
 
+mod entries;
 mod file;
 mod wait;
 

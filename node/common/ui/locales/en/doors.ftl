@@ -1,15 +1,12 @@
 door-come-in = Come in.
-door-this-door-is-switched = This door is switched off by its operator.
-door-network-is-down-and = The network is down, and this fob is not on the door's list.
-door-network-is-down-and-doors = The network is down, and the door's list is too old.
-door-network-is-down-and-door = The network is down, and the door has no list.
-door-network-is-down-and-door-does = The network is down, and the door does not know the time.
+door-list-is-too-old = The door's list is too old. It gets a new one when its network is back.
+door-has-no-list = The door has no list yet.
+door-does-not-know-time = The door does not know the time. It needs its network back.
 door-please-close-door = Please close the door.
 door-this-fob-does-not = This fob does not open this door. If you are a member, your page says why.
 door-nobody = nobody
 door-by-fob-or-phone = By fob or phone.
 door-by-fob = By fob.
-door-closed-without-network = Closed without a network.
 door-without-network-for-up = Without a network for up to { $hours } h; fobs on its list: { $listed }.
 door-for = For: { $who }.
 door-it-pays-day-everywhere = It pays { $day } a day everywhere.
@@ -63,8 +60,10 @@ doors-opens-with = Opens with
 doors-fob-or-phone = A fob or a phone
 doors-fob = A fob
 doors-without-network = Without a network
-doors-it-stays-closed = It stays closed
-doors-fobs-work-for-hours = Fobs work for { $offline_hours } hours
+doors-fobs-work-for-hours = Fobs work for { $offline_hours ->
+        [one] an hour
+       *[other] { $offline_hours } hours
+    }
 doors-opening-hours = Opening hours
 doors-hours-explained = Somebody enters whenever one of their roles or groups may. Times are in the zone { $zone }.
 doors-hours-note = Once members have hours, they enter only then. So do staff and operators, unless you tick their own role under Change.

@@ -21,7 +21,9 @@ pub fn new_door(name: String) -> Door {
     }
 }
 
-fn why(verdict: Verdict) -> String {
+/// What a door did, and why.
+#[must_use]
+pub fn why(verdict: Verdict) -> String {
     match verdict {
         Verdict::Open => t!("door-opened"),
         Verdict::Unknown | Verdict::Unspecified => t!("door-unknown-fob"),
@@ -60,12 +62,9 @@ pub fn at_the_reader(verdict: Verdict) -> String {
     match verdict {
         Verdict::Open => t!("door-come-in"),
         Verdict::OutsideHours => t!("door-not-at-this-time"),
-        Verdict::Revoked => t!("quoter-this-fob-is-blocked"),
-        Verdict::SwitchedOff => t!("door-this-door-is-switched"),
-        Verdict::NotListed => t!("door-network-is-down-and"),
-        Verdict::ListTooOld => t!("door-network-is-down-and-doors"),
-        Verdict::NoList => t!("door-network-is-down-and-door"),
-        Verdict::NoTime => t!("door-network-is-down-and-door-does"),
+        Verdict::ListTooOld => t!("door-list-is-too-old"),
+        Verdict::NoList => t!("door-has-no-list"),
+        Verdict::NoTime => t!("door-does-not-know-time"),
         Verdict::Forced | Verdict::HeldOpen => t!("door-please-close-door"),
         _ => t!("door-this-fob-does-not"),
     }
@@ -134,14 +133,11 @@ pub fn policy(door: &Door) -> String {
     } else {
         t!("door-by-fob")
     };
-    let offline = match door.offline_hours {
-        0 => t!("door-closed-without-network"),
-        hours => t!(
-            "door-without-network-for-up",
-            hours = hours,
-            listed = door.listed
-        ),
-    };
+    let offline = t!(
+        "door-without-network-for-up",
+        hours = door.offline_hours.max(1),
+        listed = door.listed
+    );
     [t!("door-for", who = who), how, offline].join(" ")
 }
 

@@ -1,4 +1,5 @@
-//! Who came to a door, and whether it opened.
+//! The part of the access log that is kept in clear: all but the fobs at the doors of clubs, for which
+//! there is [`sealed_log`](super::sealed_log).
 
 use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
@@ -6,6 +7,7 @@ use dctrl_proto::v1::{
     SiteId, Verdict,
 };
 
+use super::Entrance;
 use crate::StateRead;
 use crate::club::{clubs, doors, fobs};
 use crate::core::audience::Reader;
@@ -17,8 +19,33 @@ use crate::identity::{machine_places, machine_records, responsibility};
 
 pub(super) const LOG: Ring = Ring {
     table: b"passage/",
-    rows_max: 1_000,
+    rows_max: ENTRIES_MAX as u64,
 };
+/// How many entries of one machine's access log are shown.
+pub const ENTRIES_MAX: usize = 1_000;
+/// An entry of which a node hears later than this was made without a network.
+const PROMPT_MS: u64 = 5_000;
+
+pub(super) fn is_late(entry: &Passage, now_ms: u64) -> bool {
+    entry.time_ms.saturating_add(PROMPT_MS) < now_ms
+}
+
+/// A fob's member, unless they are a stranger, of whom a site learns nothing.
+pub(super) fn known_owner(state: &dyn StateRead, site_id: &SiteId, fob: Option<&Fob>) -> MemberId {
+    let is_known = |fob: &&Fob| {
+        fob.site_id == site_id || !rights::roles(state, &fob.member_id, site_id).is_empty()
+    };
+    fob.filter(is_known).map(|fob| fob.member_id.clone()).unwrap_or_default()
+}
+
+/// Adds what a list does not say: whose the fob is, and why it is not on the list.
+pub(super) fn explain(state: &dyn StateRead, at: &Entrance, fob: Option<&Fob>, entry: &mut Passage) {
+    let verdict = at.verdict(state, at.for_fob(state, &entry.fob_id), entry.time_ms);
+    if entry.verdict() == Verdict::NotListed && verdict != Verdict::Open {
+        entry.set_verdict(verdict);
+    }
+    entry.member_id = known_owner(state, &at.machine.site, fob);
+}
 
 pub(super) fn note(scope: &mut Scope<'_>, entry: &mut Passage) {
     entry.number = LOG.next(scope, &entry.machine_id);
@@ -63,6 +90,9 @@ pub(crate) fn reported(scope: &mut Scope<'_>, machine_id: &MachineId, said: &Pas
         member_id: MemberId::NONE,
         ..said.clone()
     };
+    if scope.has(Change::DoorsDecideAlone) {
+        entry.offline &= is_late(&entry, scope.time_ms());
+    }
     let Ok(at) = doors::entrance(scope, machine_id) else {
         if fob.is_none_or(|fob| fob.revoked) {
             entry.set_verdict(Verdict::Unknown);
@@ -70,18 +100,7 @@ pub(crate) fn reported(scope: &mut Scope<'_>, machine_id: &MachineId, said: &Pas
         }
         return;
     };
-    // A list does not say why somebody is not on it.
-    let verdict = at.verdict(scope, at.for_fob(scope, &said.fob_id), entry.time_ms);
-    if said.verdict() == Verdict::NotListed && verdict != Verdict::Open {
-        entry.set_verdict(verdict);
-    }
-    // A site does not learn who a stranger is.
-    if let Some(fob) = fob.as_ref().filter(|fob| {
-        fob.site_id == at.machine.site
-            || !rights::roles(scope, &fob.member_id, &at.machine.site).is_empty()
-    }) {
-        entry.member_id.clone_from(&fob.member_id);
-    }
+    explain(scope, &at, fob.as_ref(), &mut entry);
     note(scope, &mut entry);
     // Otherwise any operator could make up, or hide, where somebody else's fob was last used.
     let is_trusted = |fob: &Fob| {

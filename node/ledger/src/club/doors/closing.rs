@@ -17,7 +17,7 @@ use crate::identity::{foreign_members, machine_records, sites};
 pub(crate) const TABLE: &[u8] = b"door-closing/";
 
 /// Whether a fob is that of a guest to whom a site is closed.
-pub(super) fn shuts_out(view: &View<'_>, fob_id: &[u8], site_id: &SiteId) -> bool {
+fn shuts_out(view: &View<'_>, fob_id: &[u8], site_id: &SiteId) -> bool {
     view.has(Change::ClosingIsImmediate)
         && fobs::find(view.state, fob_id)
             .is_ok_and(|fob| foreign_members::is_shut_out(view, &fob.member_id, site_id))

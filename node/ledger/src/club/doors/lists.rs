@@ -1,9 +1,10 @@
-//! The fob lists that let doors open offline. They are updated from each block's changes, so
+//! The fob lists from which doors decide. They are updated from each block's changes, so
 //! individual actions do not have to remember them.
 
 use std::collections::BTreeSet;
 
 use dctrl_proto::door::{LISTED_BYTES, Times};
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     Club, Door, DoorHours, DoorList, Fob, Machine, MachineId, Member, MemberId, Membership, Site,
@@ -11,14 +12,14 @@ use dctrl_proto::v1::{
 };
 use prost::Message;
 
-use super::{Entrance, closing, reviews};
+use super::{Entrance, closing, reviews, sealed_log};
 use crate::StateRead;
 use crate::club::{doors, fobs};
 use crate::core::audit::Findings;
 use crate::core::deadlines::Queue;
 use crate::core::keys::{SUSPENDED_BY, text};
 use crate::core::money::HOUR_MS;
-use crate::core::scope::Scope;
+use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::identity::machine_records::{self, DOORS};
 use crate::identity::responsibility::shares;
@@ -30,7 +31,7 @@ const DEADLINES: &[u8] = b"door-deadline/";
 const DUE: &[u8] = b"door-due/";
 pub(super) const TABLES: &[&[u8]] = &[PASSES, DEADLINES, DUE];
 
-/// Changes within this interval are batched into one new list.
+/// A door gets at most one list in this time, with all changes since the last.
 const GATHER_MS: u64 = 2_000;
 /// How many times an online door's list is renewed within one list's lifetime.
 const RENEWALS: u64 = 24;
@@ -49,8 +50,10 @@ pub(super) fn pass(door: &Door, fob_id: &[u8]) -> Vec<u8> {
     [PASSES, door.machine_id.as_bytes(), b"/", fob_id].concat()
 }
 
-fn life_ms(door: &Door) -> u64 {
-    u64::from(door.offline_hours) * HOUR_MS
+/// For how long a door's list holds. In version 3, a door could do without one.
+fn life_ms(door: &Door, protocol_version: u32) -> u64 {
+    let least = u32::from(Change::DoorsDecideAlone.is_in(protocol_version));
+    u64::from(door.offline_hours.max(least)) * HOUR_MS
 }
 
 fn all_fobs(state: &dyn StateRead) -> Vec<Vec<u8>> {
@@ -60,8 +63,8 @@ fn all_fobs(state: &dyn StateRead) -> Vec<Vec<u8>> {
 }
 
 /// A fob's list entry, in the format that [`DoorList`] describes.
-fn entry(state: &dyn StateRead, at: &Entrance, fob_id: &[u8]) -> Option<Vec<u8>> {
-    if at.door.offline_hours == 0 {
+fn entry(state: &dyn StateRead, version: u32, at: &Entrance, fob_id: &[u8]) -> Option<Vec<u8>> {
+    if life_ms(&at.door, version) == 0 {
         return None;
     }
     Some(match at.for_fob(state, fob_id).ok()? {
@@ -108,14 +111,19 @@ pub(super) fn sign(scope: &mut Scope<'_>, mut door: Door) {
         timed.clear();
     }
     let mut list = DoorList {
-        ends_ms: door.listed_ms + life_ms(&door),
+        ends_ms: door.listed_ms + life_ms(&door, scope.protocol_version()),
         fobs: always.concat(),
         timed_fobs: timed.concat(),
         hours: door.hours.iter().cloned().map(without_group).collect(),
         unlocked_until_ms: door.unlocked_until_ms,
         unlock_by_ms: door.unlock_by_ms,
         zone_rule: String::new(),
+        log_key: None,
     };
+    if scope.has(Change::DoorsDecideAlone) {
+        let machine = machine_records::find(scope, &door.machine_id).unwrap_or_default();
+        list.log_key = sealed_log::key_at(scope, &machine.site);
+    }
     if !door.hours.is_empty() {
         let machine = tables::must(machine_records::find(scope, &door.machine_id));
         list.zone_rule = club_records::nearest(scope, &machine.site)
@@ -147,17 +155,17 @@ pub(super) fn remove(scope: &mut Scope<'_>, door: &Door) {
 
 pub(super) fn update_entry(scope: &mut Scope<'_>, at: &Entrance, fob_id: &[u8]) {
     let key = pass(&at.door, fob_id);
-    match (entry(scope, at, fob_id), scope.get(&key)) {
+    match (entry(scope, scope.protocol_version(), at, fob_id), scope.get(&key)) {
         (right, listed) if right == listed => return,
         (Some(right), _) => scope.put_bytes(key, &right),
         (None, _) => scope.delete(key),
     }
     if QUEUE.due_ms(scope, &at.door.machine_id).is_none() {
-        QUEUE.set(
-            scope,
-            &at.door.machine_id,
-            Some(scope.time_ms() + GATHER_MS),
-        );
+        let due_ms = match scope.has(Change::DoorsDecideAlone) {
+            true => scope.time_ms().max(at.door.listed_ms + GATHER_MS),
+            false => scope.time_ms() + GATHER_MS,
+        };
+        QUEUE.set(scope, &at.door.machine_id, Some(due_ms));
     }
 }
 
@@ -331,11 +339,12 @@ pub(super) fn due_for_renewal(scope: &Scope<'_>) -> Vec<Door> {
     let doors = heard
         .iter()
         .filter_map(|one| machine_records::door(scope, &one.id));
-    doors.filter(|door| is_old(door, scope.time_ms())).collect()
+    doors.filter(|door| is_old(door, &scope.view())).collect()
 }
 
-pub(super) fn is_old(door: &Door, now_ms: u64) -> bool {
-    door.offline_hours > 0 && now_ms >= door.listed_ms + life_ms(door) / RENEWALS
+pub(super) fn is_old(door: &Door, view: &View<'_>) -> bool {
+    let life_ms = life_ms(door, view.protocol_version);
+    life_ms > 0 && view.time_ms >= door.listed_ms + life_ms / RENEWALS
 }
 
 pub(super) fn conclude(scope: &mut Scope<'_>) {
@@ -344,15 +353,16 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
     }
 }
 
-/// Checks that each list has exactly the fobs that an access request would let in.
+/// Checks that each list has exactly the fobs that may enter.
 pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
-    if !reviews::are_done(state) {
+    let version = tables::meta(state).rules;
+    if !reviews::are_done(state) || sealed_log::are_lists_migrating(state, version) {
         return;
     }
     for at in doors::all(state) {
         let right = all_fobs(state)
             .into_iter()
-            .filter_map(|id| Some((pass(&at.door, &id), entry(state, &at, &id)?)));
+            .filter_map(|id| Some((pass(&at.door, &id), entry(state, version, &at, &id)?)));
         let is_right = right.eq(tables::walk(state, &pass(&at.door, &[])));
         found.expect(is_right, || {
             format!("The list of door {} is wrong.", at.machine.id)

@@ -1,8 +1,7 @@
 //! Keeps the lists of doors current within a block's budget.
 //!
 //! What a block has put in doubt waits in a queue, which is worked off at the end of that block. Only
-//! a large change spills over into the next blocks. A door that is online asks the ledger about each
-//! fob, so a backlog delays nothing but the list that it uses without a network.
+//! a large change spills over into the next blocks, in which each operator gets a share.
 
 use dctrl_proto::v1::{MachineId, MemberId, SiteMember};
 

@@ -276,32 +276,21 @@ fn a_closed_site_refuses_a_guests_fob_before_her_role_is_gone() {
         crate::fobs::give(&mut south, OPERATOR, "s0", "north-g95", 1),
         ""
     );
-    let request = crate::clubs::merged(
-        crate::fobs::id(1),
-        json!({"machine_id": "gate", "nonce": 5}),
-    );
-    // The answer to her fob, and whether the last list has it.
-    let lets_in = |all: &mut Federation| {
-        all.does(100, "door.knock", request.clone());
-        let events = || all.emitted.iter().rev().filter_map(|it| it.event.as_ref());
-        let opens = events().find_map(|it| match it {
-            Event::Door(order) => Some(order.verdict() == Verdict::Open),
-            _ => None,
-        });
-        let lists = events().find_map(|it| match it {
+    let lets_in = |all: &Federation| {
+        let mut events = all.emitted.iter().rev().filter_map(|it| it.event.as_ref());
+        events.find_map(|it| match it {
             Event::DoorList(list) => Some(!list.fobs.is_empty()),
             _ => None,
-        });
-        [opens.unwrap(), lists.unwrap()]
+        })
     };
     south.wait(2_000);
-    assert_eq!(lets_in(&mut south), [true; 2]);
+    assert_eq!(lets_in(&south), Some(true));
     let closures =
         Vec::from_iter((0..15).map(|number| {
             south.written(OPERATOR, "partner.open", &open(&format!("s{number}"), true))
         }));
     south.block(&closures);
-    assert_eq!(lets_in(&mut south), [false; 2]);
+    assert_eq!(lets_in(&south), Some(false));
     assert!(south.state.get(b"site-role/s0/north-g95").is_some());
     south.catch_up();
     south.wait(2_000);

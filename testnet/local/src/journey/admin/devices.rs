@@ -176,8 +176,8 @@ pub(super) async fn door(federation: &Federation, board: &Browser<'_>) -> Result
         )
         .await?;
     board.shows("Gave the fob to Carla Weiß.").await?;
-    reader.tap(FOB).await?;
     until(LIMIT, "the door to open", async || {
+        reader.tap(FOB).await?;
         Ok(trace.pulses()?.first().map(drop))
     })
     .await?;
@@ -187,6 +187,8 @@ pub(super) async fn door(federation: &Federation, board: &Browser<'_>) -> Result
     board.press_near("Works", "Block").await?;
     board.press("Block").await?;
     board.shows("Blocked the fob.").await?;
+    // The door has its new list within this time.
+    tokio::time::sleep(std::time::Duration::from_secs(5)).await;
     reader.tap(FOB).await?;
     board.press("Doors").await?;
     board.shows("Access log").await?;

@@ -1,6 +1,10 @@
 //! A door whose network, power and battery clock can fail. Its lock is judged by the trace.
 
-use anyhow::{Result, ensure};
+use std::time::Duration;
+
+use anyhow::{Context, Result, ensure};
+use dctrl_client::subscriber::sealed;
+use serde_json::Value;
 
 use crate::federation::Federation;
 use crate::journey::browser::Browser;
@@ -25,7 +29,7 @@ impl Front {
     pub(in crate::journey) async fn fit(federation: &Federation) -> Result<Self> {
         let settings = format!(
             "sensor_lines = 'sensors'\n[actuator]\nkind = 'fake'\ntrace = 'actuator.trace'\n\
-             [[sensor]]\nname = 'exit'\n{READER}[door]\nlock_line = 5\nopen_ms = 1000\nask_ms = 3000\nheld_s = 1\ncan_stay_unlocked = true\n"
+             [[sensor]]\nname = 'exit'\n{READER}[door]\nlock_line = 5\nopen_ms = 1000\nheld_s = 1\ncan_stay_unlocked = true\n"
         );
         let mut outpost = Outpost::fit(federation, "front", &settings).await?;
         let (reader, sensors) = (
@@ -85,7 +89,7 @@ impl Front {
             Ok((trace.pulses()?.len() > self.openings).then_some(()))
         })
         .await?;
-        tokio::time::sleep(std::time::Duration::from_secs(2)).await;
+        tokio::time::sleep(Duration::from_secs(2)).await;
         let pulses = trace.pulses()?;
         ensure!(
             pulses.last().is_some_and(|one| one.low_at_ms.is_none()),
@@ -104,8 +108,29 @@ impl Front {
         Ok(())
     }
 
+    /// Waits until no new list can be on its way, since a door gets one in two seconds at most.
+    async fn tap(&self, number: &str) -> Result<()> {
+        tokio::time::sleep(Duration::from_millis(500)).await;
+        until(LIMIT, "the door's list to be complete", async || {
+            let file = std::fs::metadata(self.outpost.dir.join("journal/door-list"))?;
+            Ok((file.modified()?.elapsed()? > Duration::from_secs(3)).then_some(()))
+        })
+        .await?;
+        self.reader.tap(number).await
+    }
+
+    /// Restarts the agent as if the time for its next batch had come.
+    pub(in crate::journey) fn make_batch_due(&mut self) -> Result<()> {
+        self.outpost.stop();
+        let file = self.outpost.dir.join("journal/door-log");
+        let mut log: Value = sealed::open(&std::fs::read(&file)?).context("there is no log")?;
+        log["period"] = 1.into();
+        std::fs::write(file, sealed::seal(&log)?)?;
+        self.outpost.start()
+    }
+
     pub(in crate::journey) async fn opens_for(&mut self, number: &str) -> Result<()> {
-        self.reader.tap(number).await?;
+        self.tap(number).await?;
         self.gives_way().await
     }
 
@@ -116,7 +141,7 @@ impl Front {
         number: &str,
         why: &str,
     ) -> Result<String> {
-        self.reader.tap(number).await?;
+        self.tap(number).await?;
         screen.shows(why).await?;
         self.holds()?;
         screen.read("h1").await

@@ -1,11 +1,13 @@
 //! `door.knock`: a refusal would be one node's word, so the answer is an order even if it is no.
+//! Only protocol version 3 has it. It told every node who came.
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{DoorKnock, DoorOrder, Refusal, Verdict};
 
 use crate::club::doors;
 use crate::core::caller::Caller;
 use crate::core::ids;
-use crate::core::refuse::{ensure, invalid};
+use crate::core::refuse::{ensure, invalid, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 
@@ -20,10 +22,10 @@ impl Action for DoorKnock {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         caller.require_own(&self.machine_id)?;
+        ensure(!view.has(Change::DoorsDecideAlone), || {
+            precond(reason!("door.decides"))
+        })?;
         let at = doors::entrance(view.state, &self.machine_id)?;
-        if doors::closing::shuts_out(view, &self.fob_id, &at.machine.site) {
-            return Ok(Verdict::NoRole);
-        }
         Ok(at.verdict(
             view.state,
             at.for_fob(view.state, &self.fob_id),

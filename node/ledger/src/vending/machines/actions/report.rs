@@ -87,6 +87,11 @@ impl Action for MachineReport {
                 (feature.access_reported)(scope, &machine.id, passage, self.observed_at_ms);
             }
         }
+        if let Some(log) = &self.log {
+            for feature in scope.features() {
+                (feature.log_reported)(scope, &machine, log);
+            }
+        }
         if let Some(moved) = &self.cash {
             cash::moved(scope, &machine.id, moved, self.observed_at_ms);
         }

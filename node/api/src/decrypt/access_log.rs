@@ -1,0 +1,86 @@
+//! Adds the encrypted part of the access log to answers.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+use dctrl_host::clock::now_ms;
+use dctrl_ledger::query::{self, ENTRIES_MAX};
+use dctrl_proto::v1::{Fob, LogBatch, MachineId, MemberId, Passage, SiteId};
+
+use super::Decryptor;
+
+/// A door reckons with the latest time that it could be, which runs ahead without a network.
+const CLOCK_AHEAD_MS_MAX: u64 = 3_600_000;
+
+impl Decryptor<'_> {
+    /// The entries of one batch, with the club that it was made for.
+    fn opened(&self, batch: &LogBatch) -> Option<(SiteId, Vec<Passage>)> {
+        let log = batch.log.as_ref()?;
+        let held = self.key(&log.key_id)?;
+        let mut entries = held.1.as_ref()?.open_log(&batch.machine_id, log)?;
+        for it in &mut entries {
+            it.machine_id.clone_from(&batch.machine_id);
+            it.time_ms = it.time_ms.min(batch.time_ms.saturating_add(CLOCK_AHEAD_MS_MAX));
+        }
+        Some((held.0.owner().site_id, entries))
+    }
+
+    /// What the reader may see of one door's encrypted entries, or of all doors'. It stops reading
+    /// older batches once it has `enough`.
+    fn door_entries(&self, machine_id: Option<&MachineId>, enough: usize) -> Vec<Passage> {
+        let (state, now_ms) = (self.state, now_ms());
+        let readable = |site_id: &SiteId, club_id: Option<&SiteId>, mut entries: Vec<Passage>| {
+            if !entries.is_empty() {
+                query::settle_entries(state, site_id, now_ms, &mut entries);
+                if !self.viewer.reads_log(state, site_id, club_id) {
+                    entries.retain(|it| self.viewer.has_made(state, site_id, it));
+                }
+            }
+            entries
+        };
+        let shown = query::shown_entries(state, machine_id).into_iter();
+        let shown = shown.flat_map(|(site_id, it)| readable(&site_id, None, vec![it]));
+        let stored = query::log_batches(state, machine_id).flat_map(|batch| {
+            let (club_id, entries) = self.opened(&batch).unwrap_or_default();
+            readable(&batch.site_id, Some(&club_id), entries).into_iter().rev()
+        });
+        // An entry is in memory and in its batch for a while, and a door may report a batch twice.
+        let all = stored.take(enough).chain(shown);
+        let all = BTreeMap::from_iter(all.map(|it| ((it.time_ms, it.machine_id.clone()), it)));
+        all.into_values().collect()
+    }
+
+    /// Completes the entries in clear of one machine's log, and keeps the newest `limit`.
+    pub(crate) fn add_to_log(&self, machine_id: &MachineId, limit: u32, all: &mut Vec<Passage>) {
+        let limit = match limit {
+            0 => ENTRIES_MAX,
+            limit => ENTRIES_MAX.min(limit as usize),
+        };
+        all.extend(self.door_entries(Some(machine_id), limit));
+        all.sort_by_key(|it| Reverse(it.time_ms));
+        all.truncate(limit);
+    }
+
+    /// One member's encrypted entries at all doors.
+    pub(crate) fn entries_of(&self, member_id: &MemberId) -> Vec<Passage> {
+        let mut all = self.door_entries(None, usize::MAX);
+        all.retain(|it| it.member_id == *member_id);
+        all
+    }
+
+    /// Brings the fobs' last uses up to date with the doors of the clubs that gave them out.
+    pub(crate) fn add_last_uses(&self, fobs: &mut [Fob]) {
+        let sites = BTreeSet::from_iter(fobs.iter().map(|it| it.site_id.clone()));
+        let mut by_id = BTreeMap::from_iter(fobs.iter_mut().map(|it| (it.id.clone(), it)));
+        for door in query::doors_of_clubs(self.state, &sites) {
+            for it in self.door_entries(Some(&door), usize::MAX) {
+                if let Some(fob) = by_id.get_mut(&it.fob_id)
+                    && fob.member_id == it.member_id
+                    && fob.last.iter().all(|last| last.time_ms < it.time_ms)
+                {
+                    fob.last = Some(it);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,266 @@
+//! The access log of a club's doors, which only its data custodians can read.
+//!
+//! A door reports a batch at fixed times, so the ledger does not show when anybody came. Until then,
+//! the custodians have the entries in memory, as the door has shown them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use dctrl_proto::door::SEALED_LOG_BYTES_MAX;
+use dctrl_proto::protocol_version::Change;
+use dctrl_proto::v1::{
+    Club, Door, DoorEntries, LogBatch, LogKey, Machine, MachineId, Passage, Refusal, SealedLog,
+    SiteId, TextKeyKind, Verdict,
+};
+
+use super::access_log::{self, ENTRIES_MAX};
+use super::{lists, reviews};
+use crate::StateRead;
+use crate::club::{doors, fobs};
+use crate::core::deadlines::Queue;
+use crate::core::feature::Feature;
+use crate::core::migration::Migration;
+use crate::core::money::{DAY_MS, HOUR_MS};
+use crate::core::refuse::{denied, ensure};
+use crate::core::ring::Ring;
+use crate::core::scope::Scope;
+use crate::core::{clock, tables};
+use crate::identity::persons::{self, custodians};
+use crate::identity::texts::query::KeyChoice;
+use crate::identity::texts::{self, log_keys};
+use crate::identity::{club_records, machine_records, nodes};
+
+/// A year of them.
+const BATCHES: Ring = Ring {
+    table: b"door-log/",
+    rows_max: 2_200,
+};
+const TABLES: &[&[u8]] = &[BATCHES.table, b"door-log-expiry/", b"door-log-expiry-at/"];
+
+pub(crate) static FEATURE: Feature = Feature {
+    name: "door-logs",
+    tables: &[TABLES],
+    migrations: &[&EMPTY_LISTS],
+    deadlines: &[&EXPIRIES],
+    log_reported: reported,
+    conclude,
+    ..Feature::NONE
+};
+
+/// Fills the lists of doors that used to open only with a network.
+static EMPTY_LISTS: Migration = Migration {
+    name: "lists-for-all-doors",
+    table: machine_records::DOORS,
+    visit: |scope, key, value| {
+        let door: Door = tables::decode(key, value);
+        if door.offline_hours == 0 {
+            reviews::DOORS.enqueue(scope, &door.machine_id);
+        }
+        lists::QUEUE.enqueue(scope, &door.machine_id);
+    },
+};
+
+pub(super) fn are_lists_migrating(state: &dyn StateRead, protocol_version: u32) -> bool {
+    Change::DoorsDecideAlone.is_in(protocol_version) && !EMPTY_LISTS.is_done(state)
+}
+
+/// By machine and number.
+static EXPIRIES: Queue = Queue {
+    table: TABLES[1],
+    times: Some(TABLES[2]),
+    operator_of: None,
+    fire: expire,
+};
+
+fn expire(scope: &mut Scope<'_>, path: &str) {
+    let (machine_id, number) = path.split_once('/').expect("it has two parts");
+    let key = BATCHES.key(machine_id, number.parse().expect("it has a number"));
+    let Some(batch) = tables::read::<LogBatch>(scope, &key) else {
+        return;
+    };
+    // The club may have chosen a longer time since.
+    let ends_ms = batch.time_ms + club_records::retention_ms(scope, &batch.site_id);
+    if ends_ms > scope.time_ms() || clock::has_leapt(scope) {
+        EXPIRIES.set(scope, path, Some(ends_ms.max(scope.time_ms() + HOUR_MS)));
+    } else {
+        scope.delete(key);
+    }
+}
+
+fn club_id(state: &dyn StateRead, site_id: &SiteId) -> Option<SiteId> {
+    Some(club_records::nearest(state, site_id)?.site_id)
+}
+
+/// A batch that does not fit is dropped, because refusing it would hold up all later reports.
+fn reported(scope: &mut Scope<'_>, machine: &Machine, log: &SealedLog) {
+    let owner = texts::text_key(scope, &log.key_id).unwrap_or_default().owner();
+    if owner.kind() != TextKeyKind::Log
+        || log.sealed.len() > SEALED_LOG_BYTES_MAX
+        || machine_records::door(scope, &machine.id).is_none()
+    {
+        return;
+    }
+    // A door that was moved reports the rest for its former club.
+    let is_at_club = club_id(scope, &machine.site).as_ref() == Some(&owner.site_id);
+    let batch = LogBatch {
+        machine_id: machine.id.clone(),
+        site_id: if is_at_club { machine.site.clone() } else { owner.site_id },
+        time_ms: scope.time_ms(),
+        log: Some(log.clone()),
+    };
+    let (id, number) = (&machine.id, BATCHES.next(scope, &machine.id));
+    BATCHES.add(scope, id, &batch);
+    if let Some(oldest) = number.checked_sub(BATCHES.rows_max) {
+        EXPIRIES.set(scope, &format!("{id}/{oldest}"), None);
+    }
+    let ends_ms = batch.time_ms + club_records::retention_ms(scope, &batch.site_id);
+    EXPIRIES.set(scope, &format!("{id}/{number}"), Some(ends_ms));
+}
+
+/// Sends new lists to the doors of the clubs whose log keys or custodians have changed.
+fn conclude(scope: &mut Scope<'_>) {
+    let named = lists::changed(scope, club_records::CLUBS, |it: &Club| it.keepers.clone());
+    let mut clubs = BTreeSet::from_iter(named.into_iter().map(|it| it.site_id));
+    for key in scope.changed(log_keys::ROWS) {
+        let mut parts = key[log_keys::ROWS.len()..].split(|byte| *byte == b'/');
+        clubs.extend(parts.next().map(|id| String::from_utf8_lossy(id).as_ref().into()));
+    }
+    if !clubs.is_empty() {
+        for id in doors_of_clubs(scope, &clubs) {
+            lists::QUEUE.enqueue(scope, &id);
+        }
+        lists::QUEUE.fire_due(scope);
+    }
+}
+
+/// For whom a door at this site encrypts.
+pub(super) fn key_at(state: &dyn StateRead, site_id: &SiteId) -> Option<LogKey> {
+    let club_id = club_id(state, site_id)?;
+    let (choice, key) = log_keys::current(state, &club_id)?;
+    let roster = nodes::query::roster(state);
+    let named = (roster.all().filter_map(|it| it.node.as_ref()))
+        .filter(|it| custodians::is_among(&choice.custodians, &it.name));
+    let key = key.unwrap_or_default();
+    Some(LogKey {
+        site_id: club_id,
+        key_id: key.id,
+        public_key: key.public_key,
+        custodians: named.map(|it| it.curve_key.clone()).collect(),
+    })
+    .filter(|it| !it.custodians.is_empty())
+}
+
+/// The doors of the clubs at or above these sites.
+#[must_use]
+pub fn doors_of_clubs(state: &dyn StateRead, site_ids: &BTreeSet<SiteId>) -> Vec<MachineId> {
+    let clubs = BTreeSet::from_iter(site_ids.iter().filter_map(|id| club_id(state, id)));
+    let all = doors::all(state).into_iter().map(|at| at.machine);
+    all.filter(|it| club_id(state, &it.site).is_some_and(|id| clubs.contains(&id)))
+        .map(|it| it.id)
+        .collect()
+}
+
+/// The clubs with doors of which this node is a custodian, each with the time at which it needs a key.
+#[must_use]
+pub fn next_log_keys(state: &dyn StateRead, node: &str) -> Vec<(u64, KeyChoice)> {
+    if !Change::DoorsDecideAlone.is_in(tables::meta(state).rules) {
+        return Vec::new();
+    }
+    let sites = BTreeSet::from_iter(doors::all(state).into_iter().map(|at| at.machine.site));
+    let clubs = BTreeSet::from_iter(sites.iter().filter_map(|id| club_id(state, id)));
+    let next = |id: &SiteId| {
+        let (choice, key) = log_keys::current(state, id)?;
+        custodians::is_among(&choice.custodians, node)
+            .then(|| (log_keys::next_ms(state, id, key.as_ref()), choice))
+    };
+    clubs.iter().filter_map(next).collect()
+}
+
+/// The batches of one machine, the newest first, or else those of all machines.
+pub fn log_batches<'s>(
+    state: &'s dyn StateRead,
+    machine_id: Option<&MachineId>,
+) -> impl Iterator<Item = LogBatch> + use<'s> {
+    tables::rows(state, &machine_id.map_or_else(|| BATCHES.table.to_vec(), |id| BATCHES.of(id)))
+}
+
+/// By door and time: what doors have shown to this node, with the site at which they stood.
+#[derive(Default)]
+struct Shown(BTreeMap<MachineId, BTreeMap<u64, (SiteId, Passage)>>);
+
+/// Keeps what a door shows to this node, and explains it.
+///
+/// # Errors
+/// If the holder of `curve_key` is not that door.
+pub fn note_door_entries(
+    state: &dyn StateRead,
+    now_ms: u64,
+    curve_key: &[u8; 32],
+    mut said: DoorEntries,
+) -> Result<DoorEntries, Refusal> {
+    let at = doors::entrance(state, &said.machine_id).ok();
+    let at = at.filter(|at| at.machine.curve_key == curve_key);
+    let is_plain = |it: &Passage| it.fob_id.len() == 32 && it.member_id.len() <= 32;
+    let refusal = || denied(reason!("door.entries"));
+    ensure(said.passages.len() <= ENTRIES_MAX && said.passages.iter().all(is_plain), refusal)?;
+    let (at, mut kept) = (at.ok_or_else(refusal)?, BTreeMap::new());
+    said.public_ms.clear();
+    for it in &mut said.passages {
+        let fob = fobs::find(state, &it.fob_id).ok();
+        if it.member_id.is_empty() {
+            access_log::explain(state, &at, fob.as_ref(), it);
+        }
+        let was_new = it.offline;
+        it.offline &= access_log::is_late(it, now_ms);
+        let is_free = fob.is_none_or(|fob| fob.revoked && !fob.origin.is_empty());
+        if is_free && was_new && !it.offline && it.verdict() != Verdict::Open {
+            said.public_ms.push(it.time_ms);
+        } else {
+            let machine_id = said.machine_id.clone();
+            kept.insert(it.time_ms, (at.machine.site.clone(), Passage { machine_id, ..it.clone() }));
+        }
+    }
+    if let Some((cache, _)) = state.cache() {
+        cache.with(|shown: &mut Shown| {
+            let own = shown.0.entry(at.machine.id).or_default();
+            // The first explanation is the nearest to what happened.
+            kept.append(own);
+            kept.retain(|time_ms, _| time_ms.saturating_add(DAY_MS) > now_ms);
+            *own = kept.into_iter().rev().take(ENTRIES_MAX).collect();
+        });
+    }
+    Ok(said)
+}
+
+/// What one door, or every door, has shown to this node lately, each with its site.
+#[must_use]
+pub fn shown_entries(state: &dyn StateRead, machine_id: Option<&MachineId>) -> Vec<(SiteId, Passage)> {
+    let Some((cache, _)) = state.cache() else {
+        return Vec::new();
+    };
+    cache.with(|shown: &mut Shown| {
+        let doors = shown.0.iter().filter(|(id, _)| machine_id.is_none_or(|it| it == *id));
+        doors.flat_map(|(_, own)| own.values().cloned()).collect()
+    })
+}
+
+/// Prepares entries of one site for showing. Those that have expired go, and so do an erased member's.
+/// One that no custodian has explained gets the member who has had its fob since before.
+pub fn settle_entries(state: &dyn StateRead, site_id: &SiteId, now_ms: u64, all: &mut Vec<Passage>) {
+    let retention_ms = club_records::retention_ms(state, site_id);
+    all.retain_mut(|it| {
+        let fob = fobs::find(state, &it.fob_id).ok();
+        let fob = fob.filter(|fob| fob.added_ms <= it.time_ms);
+        if it.member_id.is_empty() && it.offline {
+            it.member_id = access_log::known_owner(state, site_id, fob.as_ref());
+            if fob.is_none() && it.verdict() == Verdict::NotListed {
+                it.set_verdict(Verdict::Unknown);
+            }
+        }
+        // Erasure removes the member's fobs.
+        let is_erased = fob.is_none() && !it.member_id.is_empty() && {
+            let person = persons::person(state, &it.member_id);
+            person.version > 0 && person.details.is_none()
+        };
+        it.time_ms.saturating_add(retention_ms) > now_ms && !is_erased
+    });
+}
