@@ -71,7 +71,10 @@ impl PersonalDetails {
         if (name, address) == (&self.name, &self.address) {
             return;
         }
-        let known_ms = self.former_addresses.last().map_or(first_ms, |it| it.until_ms);
+        let known_ms = self
+            .former_addresses
+            .last()
+            .map_or(first_ms, |it| it.until_ms);
         let between = details.former_addresses.iter();
         let mut between = Vec::from_iter(
             (between.filter(|it| known_ms < it.until_ms && it.until_ms <= newest_ms)).cloned(),

@@ -57,7 +57,8 @@ impl TextField {
     #[must_use]
     pub fn tag(&self) -> Vec<u8> {
         let names = [self.message.as_bytes(), self.name.as_bytes()];
-        digest(&SHA256, &parts(b"dctrl/text-field/1\0", &names)).as_ref()[..FIELD_TAG_BYTES].to_vec()
+        digest(&SHA256, &parts(b"dctrl/text-field/1\0", &names)).as_ref()[..FIELD_TAG_BYTES]
+            .to_vec()
     }
 }
 

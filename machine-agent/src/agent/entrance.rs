@@ -34,7 +34,10 @@ pub(super) struct Entrance {
 }
 
 impl Entrance {
-    pub(super) fn open(context: &ScreenContext<'_>, events: &SyncSender<super::Event>) -> Result<Option<Self>, AgentError> {
+    pub(super) fn open(
+        context: &ScreenContext<'_>,
+        events: &SyncSender<super::Event>,
+    ) -> Result<Option<Self>, AgentError> {
         let (config, rosters) = (context.config, &context.rosters);
         if !config.is_door() {
             return Ok(None);
@@ -181,8 +184,12 @@ impl Agent {
                 Effect::Passed(mut passage) => {
                     let verdict = passage.verdict();
                     tracing::info!("{}", dctrl_ui::features::door::why(verdict));
-                    self.broker.iter().for_each(|it| it.answer_door(verdict == Verdict::Open));
-                    self.screen.iter().for_each(|it| it.screen_state.show_verdict(verdict));
+                    self.broker
+                        .iter()
+                        .for_each(|it| it.answer_door(verdict == Verdict::Open));
+                    self.screen
+                        .iter()
+                        .for_each(|it| it.screen_state.show_verdict(verdict));
                     passage.time_ms = time_ms.unwrap_or(now.wall_ms);
                     self.with_log(|log| Vec::from_iter(log.add(passage)))?;
                     None

@@ -97,12 +97,16 @@ impl Log {
             return Some(in_clear(entry));
         }
         // An entry is known by its time, and the estimate of the time can go back a little.
-        while entry.time_ms == saved.last_ms || saved.waiting.iter().any(|it| it.time_ms == entry.time_ms) {
+        while entry.time_ms == saved.last_ms
+            || saved.waiting.iter().any(|it| it.time_ms == entry.time_ms)
+        {
             entry.time_ms += 1;
         }
         saved.last_ms = entry.time_ms;
         saved.waiting.push(entry);
-        saved.waiting.drain(..saved.waiting.len().saturating_sub(WAITING_MAX));
+        saved
+            .waiting
+            .drain(..saved.waiting.len().saturating_sub(WAITING_MAX));
         (self.has_changed, self.show_at_ms) = (true, 0);
         None
     }
@@ -122,7 +126,9 @@ impl Log {
     /// Entries go on waiting while the club has no key.
     fn seal(&mut self) -> Vec<Report> {
         let Saved { key, waiting, .. } = &mut self.saved;
-        let batches = key.as_ref().and_then(|key| door_log::seal(key, &self.machine_id, waiting));
+        let batches = key
+            .as_ref()
+            .and_then(|key| door_log::seal(key, &self.machine_id, waiting));
         let Some(batches) = batches else {
             return Vec::new();
         };
@@ -170,8 +176,9 @@ impl Log {
             }
             self.has_changed |= *own != before;
         }
-        let is_public =
-            |it: &mut Passage| answer.public_ms.contains(&it.time_ms) && it.verdict() != Verdict::Open;
+        let is_public = |it: &mut Passage| {
+            answer.public_ms.contains(&it.time_ms) && it.verdict() != Verdict::Open
+        };
         let public = Vec::from_iter(saved.waiting.extract_if(.., is_public).map(in_clear));
         self.has_changed |= !public.is_empty();
         public

@@ -5,9 +5,7 @@
 //! what is said and of its expiry, so saying it again is the same action.
 
 use dctrl_proto::action::Payload;
-use dctrl_proto::v1::{
-    ActionBody, MachineHeartbeat, MachineReceipt, MachineReport, SignedAction,
-};
+use dctrl_proto::v1::{ActionBody, MachineHeartbeat, MachineReceipt, MachineReport, SignedAction};
 use prost::Message;
 use ring::digest::{SHA256, digest};
 

@@ -13,8 +13,7 @@ use dctrl_proto::refusal::look_up_recorded;
 use dctrl_proto::text::{self, ERASED, Encrypted, NOT_FOR_READER, Texts};
 use dctrl_proto::v1::{
     ClubRecord, ContractTerms, ContractVersion, GetReportRequest, Person, PersonalDetails, Refusal,
-    Report, SiteId, TextContent, TextKey,
-    TextReaders,
+    Report, SiteId, TextContent, TextKey, TextReaders,
 };
 use prost::Message;
 
@@ -88,7 +87,12 @@ impl<'s> Decryptor<'s> {
     }
 
     /// Adds those to details that the vault has opened. The caller removes what its reader may not see.
-    pub fn add_club_record(&self, person: &Person, site_id: &SiteId, details: &mut PersonalDetails) {
+    pub fn add_club_record(
+        &self,
+        person: &Person,
+        site_id: &SiteId,
+        details: &mut PersonalDetails,
+    ) {
         let record = query::club_record(self.state, &person.member_id, site_id);
         details.add_entries(self.club_entries(person, &record).unwrap_or_default());
     }

@@ -106,7 +106,12 @@ impl Wish {
         Ok(records
             .filter(|it| !it.addressees.is_empty())
             .filter(|it| is_own || query::may_at(&caller, Permission::Read, &it.site_id))
-            .filter_map(|it| Some((it.site_id.clone(), decryptor.club_part(&it, &it.addressees)?)))
+            .filter_map(|it| {
+                Some((
+                    it.site_id.clone(),
+                    decryptor.club_part(&it, &it.addressees)?,
+                ))
+            })
             .collect())
     }
 

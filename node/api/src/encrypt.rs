@@ -277,7 +277,9 @@ impl Draft<'_> {
         let Some((usage, spelt)) = usage else {
             return Ok(());
         };
-        let Some((encrypted, salt)) = encryptor.encrypt(&usage, &spelt, &self.context, Some(field))? else {
+        let Some((encrypted, salt)) =
+            encryptor.encrypt(&usage, &spelt, &self.context, Some(field))?
+        else {
             return Ok(());
         };
         if text::is_withheld(text) {

@@ -242,7 +242,15 @@ impl Hosting {
         who: Who,
         file: FileName,
     ) -> Result<(SiteFile, Blob), Refusal> {
-        let (service, Who { key, reader, caller, .. }) = (&self.parts.service, who);
+        let (
+            service,
+            Who {
+                key,
+                reader,
+                caller,
+                ..
+            },
+        ) = (&self.parts.service, who);
         let keyring = service.gateway().keyring();
         let (file, secret) = service
             .read_state(move |state| {
@@ -323,15 +331,8 @@ impl Hosting {
         headers: &HeaderMap,
     ) -> Result<Response, Refusal> {
         let (file, blob) = self.open_file(who, file).await?;
-        let served = crate::blobs::respond(
-            &self.parts.shelf,
-            blob,
-            &file.name,
-            side,
-            method,
-            headers,
-        )
-        .await;
+        let served =
+            crate::blobs::respond(&self.parts.shelf, blob, &file.name, side, method, headers).await;
         served.map_err(|error| match error {
             ServeError::NoPicture(unfit) => refused(Invalid, unfit.rule(), unfit),
             ServeError::Disk(error) => disk(error),

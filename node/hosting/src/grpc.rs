@@ -59,8 +59,7 @@ impl Local for Hosting {
             const BYTES: usize = PIECE_BYTES / 16;
             for offset in (0..file.bytes).step_by(BYTES) {
                 let shelf = shelf.clone();
-                let piece =
-                    blocking(move || blob.piece(&shelf, offset, BYTES).map_err(disk)).await;
+                let piece = blocking(move || blob.piece(&shelf, offset, BYTES).map_err(disk)).await;
                 if pieces
                     .send(
                         piece

@@ -11,13 +11,13 @@ pub use crate::identity::visibility::reader::caller;
 pub use crate::club::bank::bank;
 pub use crate::club::cards::query::*;
 pub use crate::club::changes::preview::{Effect as BillingEffect, preview as preview_billing};
+pub use crate::club::club_data::{
+    SplitContext, club_record, club_record_uses, club_records_of, split_context,
+};
 pub use crate::club::clubs::email::*;
 pub use crate::club::clubs::query::*;
 pub use crate::club::contracts::query::*;
 pub use crate::club::directory::{DirectoryEntry, directory, members_changed};
-pub use crate::club::club_data::{
-    SplitContext, club_record, club_record_uses, club_records_of, split_context,
-};
 pub use crate::club::doors::access_log::{ENTRIES_MAX, access_log, fob_readers_at};
 pub use crate::club::doors::sealed_log::{
     doors_of_clubs, log_batches, next_log_keys, note_door_entries, settle_entries, shown_entries,

@@ -17,11 +17,11 @@ use dctrl_workers::{
     cards::{CardWorker, Cards},
     clear_texts::ClearTextWorker,
     club_records::ClubRecordWorker,
-    log_keys::LogKeyWorker,
     custody::CustodyWorker,
     doubts::DoubtWorker,
     email::{Links, OutboxSender},
     indexes::IndexWorker,
+    log_keys::LogKeyWorker,
     partners,
     sso::LogoutWorker,
     webhook::WebhookSender,
@@ -97,7 +97,10 @@ impl Starter<'_> {
         let mut all = vec![
             self.start("custody", custody)?,
             self.start("clear-texts", ClearTextWorker::new(self.client()))?,
-            self.start("club-records", ClubRecordWorker::new(self.client(), vault()))?,
+            self.start(
+                "club-records",
+                ClubRecordWorker::new(self.client(), vault()),
+            )?,
             self.start("log-keys", LogKeyWorker::new(self.client()))?,
         ];
         if let Some(mail) = started.mail.clone() {

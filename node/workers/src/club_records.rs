@@ -141,7 +141,9 @@ impl ClubRecordWorker {
                 match text.as_deref() {
                     None => {}
                     Some("") => stored.clear(),
-                    Some(_) => stored.clone_from(&own.find(|it| it.position == position)?.encrypted),
+                    Some(_) => {
+                        stored.clone_from(&own.find(|it| it.position == position)?.encrypted)
+                    }
                 }
             }
             Some(split)
@@ -188,6 +190,9 @@ fn draft(it: SplitContext, versions: Versions, stored: &[PersonalDetails; 2]) ->
         split.details = Some(seal_as_they_are(id, &present, &it.custodians).0);
     }
     let changed = |now: &PersonalDetails, before| (now != before).then(|| now.to_text());
-    let texts = [changed(&entries, &stored[0]), changed(&addressees, &stored[1])];
+    let texts = [
+        changed(&entries, &stored[0]),
+        changed(&addressees, &stored[1]),
+    ];
     (split.details.is_some() || texts != [None, None]).then_some(Draft { split, texts })
 }

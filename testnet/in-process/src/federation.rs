@@ -204,6 +204,12 @@ impl Federation {
         format!("http://127.0.0.1:{}", self.ports.base() + CHAIN_PORT)
     }
 
+    /// A row of a node's state, as its operator could read it from the disk.
+    #[must_use]
+    pub fn row(&self, node: u16, key: &[u8]) -> Option<Vec<u8>> {
+        self.nodes[usize::from(node)].row(key)
+    }
+
     /// The federation's operator.
     #[must_use]
     pub fn operator(&self) -> User<'_> {

@@ -3,9 +3,12 @@
 use std::{
     fs::File,
     path::{Path, PathBuf},
+    sync::{Arc, Mutex},
     thread::{self, JoinHandle},
 };
 
+use dctrl_ledger::StateRead;
+use dctrl_store::Store;
 use tokio::sync::oneshot;
 
 use crate::wait_until;
@@ -16,6 +19,8 @@ pub(crate) const MAIN_STACK_BYTES: usize = 8 << 20;
 /// A running node. Dropping it stops it.
 pub(crate) struct Node {
     lock_file: PathBuf,
+    /// Is there while the node runs.
+    store: Arc<Mutex<Option<Store>>>,
     stop: Option<oneshot::Sender<()>>,
     thread: Option<JoinHandle<Result<(), String>>>,
 }
@@ -28,19 +33,30 @@ impl Node {
         config.holds_protocol_version = holds_protocol_version;
         let lock_file = config.data.join("dctrl.lock");
         let (stop, stopped) = oneshot::channel();
+        let store = Arc::new(Mutex::new(None));
+        let shared = Arc::clone(&store);
         let run = move || {
             let runtime = tokio::runtime::Builder::new_multi_thread()
                 .worker_threads(2)
                 .enable_all()
                 .build()
                 .map_err(|error| error.to_string())?;
-            let stopped = async move { stopped.await.unwrap_or_default() };
-            let ended = runtime.block_on(dctrl_node::run(config, stopped));
+            let share = move |it| *shared.lock().expect("no holder panics") = it;
+            let ended = runtime.block_on(async move {
+                let started = dctrl_node::start(config).await?;
+                share(Some(started.gateway().store.clone()));
+                let stopped = async move {
+                    stopped.await.unwrap_or_default();
+                    share(None);
+                };
+                started.wait(stopped).await
+            });
             ended.map_err(|error| error.to_string())
         };
         let thread = thread::Builder::new().stack_size(MAIN_STACK_BYTES);
         Self {
             lock_file,
+            store,
             stop: Some(stop),
             thread: Some(thread.spawn(run).expect("a thread for the node")),
         }
@@ -51,6 +67,12 @@ impl Node {
         if let Some(thread) = self.thread.take_if(|thread| thread.is_finished()) {
             panic!("the node has ended: {:?}", thread.join());
         }
+    }
+
+    /// A row of its state, as its operator could read it from the disk.
+    pub(crate) fn row(&self, key: &[u8]) -> Option<Vec<u8>> {
+        let store = self.store.lock().expect("no holder panics").clone()?;
+        store.snapshot().get(key)
     }
 
     /// Tells the node to stop, without waiting for it.

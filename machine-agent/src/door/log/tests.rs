@@ -45,7 +45,11 @@ fn week(seed: u64) -> (Vec<(u64, usize)>, Vec<Passage>, Vec<Passage>) {
             came.push(tap(time_ms, Verdict::Open));
             reports.extend(log.add(tap(time_ms, Verdict::Open)));
         }
-        seen.extend(reports.iter().map(|it| (time_ms, it.log.as_ref().unwrap().sealed.len())));
+        seen.extend(
+            reports
+                .iter()
+                .map(|it| (time_ms, it.log.as_ref().unwrap().sealed.len())),
+        );
         reported.extend(read(&cipher, &reports));
         if minute % 1_000 == 999 {
             log.save().unwrap();
@@ -71,10 +75,16 @@ fn a_door_that_moves_leaves_its_entries_to_the_former_club() {
     let folder = tempfile::tempdir().unwrap();
     let ((former, key), (_, next)) = (club("lab"), club("garage"));
     let mut log = Log::open(folder.path(), &"front".into());
-    assert!(log.add(tap(1, Verdict::Open)).is_some(), "no club, so in clear");
+    assert!(
+        log.add(tap(1, Verdict::Open)).is_some(),
+        "no club, so in clear"
+    );
     log.follow(Some(&key));
     log.add(tap(2, Verdict::Open));
-    assert_eq!(read(&former, &log.follow(Some(&next))), [tap(2, Verdict::Open)]);
+    assert_eq!(
+        read(&former, &log.follow(Some(&next))),
+        [tap(2, Verdict::Open)]
+    );
     assert_eq!(log.to_show(0), None);
 }
 
@@ -88,7 +98,10 @@ fn a_custodian_explains_a_refusal_but_can_neither_publish_nor_deny_an_opening() 
     }
     let (_, mut answer) = log.to_show(0).unwrap();
     assert_eq!(log.to_show(RETRY_MS - 1), None);
-    answer.passages.iter_mut().for_each(|it| it.set_verdict(Verdict::Locked));
+    answer
+        .passages
+        .iter_mut()
+        .for_each(|it| it.set_verdict(Verdict::Locked));
     answer.public_ms = vec![7, 9];
     assert_eq!(log.explained(&answer), [in_clear(tap(9, Verdict::Locked))]);
     let kept = [tap(7, Verdict::Open), tap(8, Verdict::Locked)];

@@ -20,7 +20,9 @@ impl Decryptor<'_> {
         let mut entries = held.1.as_ref()?.open_log(&batch.machine_id, log)?;
         for it in &mut entries {
             it.machine_id.clone_from(&batch.machine_id);
-            it.time_ms = it.time_ms.min(batch.time_ms.saturating_add(CLOCK_AHEAD_MS_MAX));
+            it.time_ms = it
+                .time_ms
+                .min(batch.time_ms.saturating_add(CLOCK_AHEAD_MS_MAX));
         }
         Some((held.0.owner().site_id, entries))
     }
@@ -40,10 +42,14 @@ impl Decryptor<'_> {
         };
         let shown = query::shown_entries(state, machine_id).into_iter();
         let shown = shown.flat_map(|(site_id, it)| readable(&site_id, None, vec![it]));
-        let stored = query::log_batches(state, machine_id).flat_map(|batch| {
-            let (club_id, entries) = self.opened(&batch).unwrap_or_default();
-            readable(&batch.site_id, Some(&club_id), entries).into_iter().rev()
-        });
+        let stored = query::log_batches(state, machine_id)
+            .into_iter()
+            .flat_map(|batch| {
+                let (club_id, entries) = self.opened(&batch).unwrap_or_default();
+                readable(&batch.site_id, Some(&club_id), entries)
+                    .into_iter()
+                    .rev()
+            });
         // An entry is in memory and in its batch for a while, and a door may report a batch twice.
         let all = stored.take(enough).chain(shown);
         let all = BTreeMap::from_iter(all.map(|it| ((it.time_ms, it.machine_id.clone()), it)));

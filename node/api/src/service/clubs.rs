@@ -4,9 +4,10 @@ use dctrl_ledger::{audience::Reader, query};
 use std::sync::Arc;
 use tonic::{Request, Status};
 
-use dctrl_proto::v1::{FobList, ListFobsRequest, ListPassagesRequest, PassageList, 
-    ApiKey, GetMembershipRequest, GetReportRequest, ListMembershipsRequest, MembershipList,
-    MembershipReply, MembershipView, Refusal, RefusalCode, Report,
+use dctrl_proto::v1::{
+    ApiKey, FobList, GetMembershipRequest, GetReportRequest, ListFobsRequest,
+    ListMembershipsRequest, ListPassagesRequest, MembershipList, MembershipReply, MembershipView,
+    PassageList, Refusal, RefusalCode, Report,
 };
 
 use super::{Answer, EVERYTHING, Service};
@@ -93,7 +94,10 @@ impl Service {
         .await
     }
 
-    pub(super) async fn access_log(&self, request: Request<ListPassagesRequest>) -> Answer<PassageList> {
+    pub(super) async fn access_log(
+        &self,
+        request: Request<ListPassagesRequest>,
+    ) -> Answer<PassageList> {
         let (asker, asked) = (self.asker_for(EVERYTHING, &request)?, request.into_inner());
         self.read_texts(asker, move |snapshot, reader, decryptor| {
             let mut list = query::access_log(snapshot, reader, &asked)?;

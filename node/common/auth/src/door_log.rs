@@ -35,7 +35,11 @@ pub fn seal(key: &LogKey, machine_id: &MachineId, passages: &[Passage]) -> Optio
         })
     };
     let empty = passages.is_empty().then_some(passages);
-    passages.chunks(ENTRIES_MAX).chain(empty).map(batch).collect()
+    passages
+        .chunks(ENTRIES_MAX)
+        .chain(empty)
+        .map(batch)
+        .collect()
 }
 
 impl TextCipher {
@@ -80,10 +84,18 @@ mod tests {
         let [none, some, many] =
             [0, 20, 200].map(|count| seal(&key, &front, &vec![longest.clone(); count]).unwrap());
         assert_eq!(none[0].sealed.len(), some[0].sealed.len());
-        assert!(many.iter().all(|it| it.sealed.len() <= SEALED_LOG_BYTES_MAX));
+        assert!(
+            many.iter()
+                .all(|it| it.sealed.len() <= SEALED_LOG_BYTES_MAX)
+        );
         let opened = many.iter().map(|it| cipher.open_log(&front, it).unwrap());
         assert_eq!(opened.flatten().filter(|it| *it == longest).count(), 200);
         assert_eq!(cipher.open_log(&"back".into(), &some[0]), None);
-        assert_eq!(TextCipher::generate(&owner, &[]).0.open_log(&front, &some[0]), None);
+        assert_eq!(
+            TextCipher::generate(&owner, &[])
+                .0
+                .open_log(&front, &some[0]),
+            None
+        );
     }
 }

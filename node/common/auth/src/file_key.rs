@@ -68,7 +68,9 @@ mod tests {
         key.apply(0, &mut file);
         key.for_thumbnail(64).apply(0, &mut small);
         assert!(file != clear && file != small);
-        FileKey::parse(&key.text()).unwrap().apply(37, &mut file[37..]);
+        FileKey::parse(&key.text())
+            .unwrap()
+            .apply(37, &mut file[37..]);
         assert_eq!(file[37..], clear[37..]);
     }
 }

@@ -6,7 +6,9 @@
 use std::collections::BTreeMap;
 
 use dctrl_proto::text::{Encrypted, PADDING_BYTES, commitment};
-use dctrl_proto::v1::{DataKeeper, TextContent, TextKey, TextKeyAdd, TextKeyKind, TextOwner, TextReaders};
+use dctrl_proto::v1::{
+    DataKeeper, TextContent, TextKey, TextKeyAdd, TextKeyKind, TextOwner, TextReaders,
+};
 use prost::Message;
 use ring::aead::{AES_256_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 use ring::digest::{SHA256, digest};

@@ -107,7 +107,7 @@ fn a_tiny_unsigned_upload_counts_as_much_as_it_costs_the_disk() {
     let folder = tempfile::tempdir().unwrap();
     let shelf = Shelf::open(folder.path()).unwrap();
     // Sparse, so nothing is written.
-    let add = |digest: Digest, bytes: u64| {
+    let add = |digest: crate::blobs::Digest, bytes: u64| {
         let file = File::create(shelf.path(&digest)).unwrap();
         file.set_len(bytes).unwrap();
     };

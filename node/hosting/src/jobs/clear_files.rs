@@ -28,7 +28,11 @@ pub(super) async fn encrypt(
     result
 }
 
-async fn encrypt_one(client: &NodeClient, hosting: &Hosting, file: SiteFile) -> Result<(), Refusal> {
+async fn encrypt_one(
+    client: &NodeClient,
+    hosting: &Hosting,
+    file: SiteFile,
+) -> Result<(), Refusal> {
     client.service.require_custody(file.site_id.clone()).await?;
     let (before, shelf) = (hosting.have(&file).await?, hosting.parts.shelf.clone());
     hosting.require_space(file.bytes).await?;
@@ -51,5 +55,8 @@ async fn encrypt_one(client: &NodeClient, hosting: &Hosting, file: SiteFile) -> 
         key: key.text(),
         shown_to: file.shown_to,
     };
-    client.service.act_encrypted(&client.identity, &action).await
+    client
+        .service
+        .act_encrypted(&client.identity, &action)
+        .await
 }

@@ -66,7 +66,10 @@ impl<'f> Columns<'f> {
     pub(super) fn keep_hidden(&self, table: &mut Table) {
         for (field, at) in &self.0 {
             if field.access() == MemberFieldAccess::Hidden {
-                table.release(*at, &[fields::WHO, &[fields::STANDING, fields::ENDED]].concat());
+                table.release(
+                    *at,
+                    &[fields::WHO, &[fields::STANDING, fields::ENDED]].concat(),
+                );
             }
         }
     }

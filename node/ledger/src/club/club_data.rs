@@ -2,8 +2,8 @@
 
 use dctrl_proto::text::{Encrypted, is_encrypted};
 use dctrl_proto::v1::{
-    ClubRecord, DataKeeper, MemberField, MemberId, Membership, Person, PersonSplit, Refusal,
-    Sats, SealedDetails, SignedSats, SiteId, SplitPerson, TextReaders,
+    ClubRecord, DataKeeper, MemberField, MemberId, Membership, Person, PersonSplit, Refusal, Sats,
+    SealedDetails, SignedSats, SiteId, SplitPerson, TextReaders,
 };
 use prost::Message;
 
@@ -65,7 +65,9 @@ fn require_no_debt(
         .map(|terms| accounts::account(state, &terms, member_id))
         .any(|it| it.balance < 0 && reaches(state, &it.site_id));
     let present = club_records::membership(state, member_id).ok();
-    let clubs = people::of(state, member_id).into_iter().map(|it| it.site_id);
+    let clubs = people::of(state, member_id)
+        .into_iter()
+        .map(|it| it.site_id);
     let owes_dues = (clubs.chain(present.map(|it| it.site_id)))
         .filter_map(|site_id| club_records::present_or_former(state, member_id, &site_id))
         .any(|it| former::owed(state, &it) > 0 && reaches(state, &it.site_id));
@@ -211,11 +213,12 @@ impl Action for PersonSplit {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<String, Refusal> {
         let records = self.persons.iter().flat_map(|it| &it.record);
-        let fits = |text: &String| {
-            text.is_empty() || (is_encrypted(text) && text.len() <= TEXT_BYTES_MAX)
-        };
+        let fits =
+            |text: &String| text.is_empty() || (is_encrypted(text) && text.len() <= TEXT_BYTES_MAX);
         ensure(
-            records.flat_map(|it| [&it.entries, &it.addressees]).all(fits),
+            records
+                .flat_map(|it| [&it.entries, &it.addressees])
+                .all(fits),
             || invalid("persons", reason!("person.record", max = TEXT_BYTES_MAX)),
         )?;
         Ok(nodes::name(view.state, caller))

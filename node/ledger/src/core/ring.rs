@@ -12,7 +12,7 @@ pub(crate) struct Ring {
 }
 
 impl Ring {
-    pub(crate) fn of(&self, id: &str) -> Vec<u8> {
+    fn of(&self, id: &str) -> Vec<u8> {
         [self.table, id.as_bytes(), b"/"].concat()
     }
 

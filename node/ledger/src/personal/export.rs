@@ -111,7 +111,8 @@ fn records(
         let is_named = || value.windows(as_field.len()).any(|bytes| bytes == as_field);
         let sees = |reader: &Reader| visibility::sees(state, reader, &record.topic, &record.event);
         (is_owner || is_named())
-            && (sees(&Reader::Member(member_id.clone())) || has_text_of(state, key, value, member_id))
+            && (sees(&Reader::Member(member_id.clone()))
+                || has_text_of(state, key, value, member_id))
             && other.is_none_or(sees)
     };
     let mut all: Vec<&Source> = sources().collect();
@@ -123,7 +124,8 @@ fn records(
             DataCopy::IfNamedOrOwned => Box::new(tables::walk(state, source.table)),
         };
         candidates.filter_map(move |(key, value)| {
-            (source.record)(state, &key, &value).filter(|record| is_about(source, &key, &value, record))
+            (source.record)(state, &key, &value)
+                .filter(|record| is_about(source, &key, &value, record))
         })
     });
     found

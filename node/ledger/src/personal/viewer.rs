@@ -3,7 +3,8 @@
 use dctrl_proto::site::{Permission, is_admin_role, permits};
 use dctrl_proto::text::Encrypted;
 use dctrl_proto::v1::{
-    CredentialOrigin, MemberId, Membership, Passage, SiteId, SiteMember, TextKey, TextKeyKind, TextReaders,
+    CredentialOrigin, MemberId, Membership, Passage, SiteId, SiteMember, TextKey, TextKeyKind,
+    TextReaders,
 };
 
 use crate::StateRead;
@@ -96,11 +97,17 @@ impl Viewer {
 
     /// Whether they may read all of a site's access log. `made_for` is the club whose key it is under.
     #[must_use]
-    pub fn reads_log(&self, state: &dyn StateRead, site_id: &SiteId, made_for: Option<&SiteId>) -> bool {
+    pub fn reads_log(
+        &self,
+        state: &dyn StateRead,
+        site_id: &SiteId,
+        made_for: Option<&SiteId>,
+    ) -> bool {
         // What was recorded before a site left its club stays with that club.
         let left = made_for.filter(|it| **it != club_id(state, site_id));
         let site_id = left.unwrap_or(site_id);
-        let reads = |row: &SiteMember| row.site_id == site_id && permits(&row.roles, Permission::Read);
+        let reads =
+            |row: &SiteMember| row.site_id == site_id && permits(&row.roles, Permission::Read);
         self.reads_all || self.sites.iter().any(reads)
     }
 
@@ -109,7 +116,10 @@ impl Viewer {
     pub fn has_made(&self, state: &dyn StateRead, site_id: &SiteId, entry: &Passage) -> bool {
         !self.member_id.is_empty()
             && entry.member_id == self.member_id
-            && self.only_club.iter().all(|it| *it == club_id(state, site_id))
+            && self
+                .only_club
+                .iter()
+                .all(|it| *it == club_id(state, site_id))
     }
 
     /// Whether the viewer may read a text that is encrypted with `key` and addressed to `readers`.
@@ -192,7 +202,9 @@ impl Viewer {
 }
 
 fn club_id(state: &dyn StateRead, site_id: &SiteId) -> SiteId {
-    club_records::nearest(state, site_id).unwrap_or_default().site_id
+    club_records::nearest(state, site_id)
+        .unwrap_or_default()
+        .site_id
 }
 
 /// Whether these readers are a site as a whole, and not some of its people.

@@ -2,7 +2,7 @@
 
 use dctrl_ledger::StateRead;
 use dctrl_proto::fob::{PinSecret, Tap, WRONG_PIN};
-use dctrl_proto::v1::{SignedAction, Verdict, bus_body::Event};
+use dctrl_proto::v1::{SignedAction, Verdict};
 use serde_json::{Value, json};
 
 use crate::clubs::merged;

@@ -170,7 +170,10 @@ fn card(admin: &Admin, view: &MachineView, groups: &[(String, String)]) -> Marku
         ),
         (
             t!("doors-without-network"),
-            t!("doors-fobs-work-for-hours", offline_hours = (*offline_hours).max(1)),
+            t!(
+                "doors-fobs-work-for-hours",
+                offline_hours = (*offline_hours).max(1)
+            ),
         ),
     ];
     let content = html! {

@@ -209,7 +209,12 @@ async fn save(admin: Admin, mut posted: PostedForm) -> Result<Plan, Refusal> {
         let mut put = admin
             .site()
             .hosting
-            .take_bytes(&who, name, file.bytes, dctrl_hosting::Treatment::Shrink(LOGO_SIDE))
+            .take_bytes(
+                &who,
+                name,
+                file.bytes,
+                dctrl_hosting::Treatment::Shrink(LOGO_SIDE),
+            )
             .await?;
         put.set_shown_to(ShownTo::Everybody);
         plan.add(&put);

@@ -141,7 +141,9 @@ async fn put(user: CurrentUser, mut posted: PostedForm) -> Result<Plan, Refusal>
         _ => (ShownTo::Staff, Treatment::Encrypt),
     };
     let hosting = &user.site().hosting;
-    let mut put = hosting.take_bytes(&who, name, file.bytes, treatment).await?;
+    let mut put = hosting
+        .take_bytes(&who, name, file.bytes, treatment)
+        .await?;
     put.set_shown_to(shown_to);
     Ok(Plan::of(&put))
 }

@@ -381,7 +381,12 @@ async fn photo(
     let put = admin
         .site()
         .hosting
-        .take_bytes(&who, name, bytes, dctrl_hosting::Treatment::Shrink(PHOTO_SIDE))
+        .take_bytes(
+            &who,
+            name,
+            bytes,
+            dctrl_hosting::Treatment::Shrink(PHOTO_SIDE),
+        )
         .await;
     let mut put = put.map_err(|refusal| Refusal {
         message: t!(

@@ -38,19 +38,28 @@ fn add_beta(federation: &Federation) {
 fn set_fields(federation: &Federation, site: &str, access: &str) {
     let field = |label: &str| json!({"id": label.to_lowercase(), "label": label, "access": access});
     let body = json!({"site_id": site, "fields": [field("Conduct"), field("Remarks")]});
-    federation.operator().cli(&format!("submit club.fields '{body}'"));
+    federation
+        .operator()
+        .cli(&format!("submit club.fields '{body}'"));
 }
 
 fn import(federation: &Federation, column: &str, value: &str) {
-    federation.write("list.csv", format!("member_id,name,{column}\nida,Ida Berg,{value}\n"));
+    federation.write(
+        "list.csv",
+        format!("member_id,name,{column}\nida,Ida Berg,{value}\n"),
+    );
     federation.operator().cli("members import alpha ./list.csv");
 }
 
 /// Waits until the custodian has put so many texts of Ida's record under the club's keys.
 fn wait_for_split(federation: &Federation, is_done: impl Fn(&[u8]) -> bool) {
     wait_until("the club's record", || {
-        let row = federation.row(0, b"club-record/ida/alpha").unwrap_or_default();
-        is_done(&row).then_some(()).ok_or_else(|| String::from_utf8_lossy(&row).into_owned())
+        let row = federation
+            .row(0, b"club-record/ida/alpha")
+            .unwrap_or_default();
+        is_done(&row)
+            .then_some(())
+            .ok_or_else(|| String::from_utf8_lossy(&row).into_owned())
     });
 }
 
@@ -65,10 +74,14 @@ fn pay_and_leave(federation: &Federation) {
 }
 
 fn has_bytes(folder: &Path, wanted: &[u8]) -> bool {
-    fs::read_dir(folder).into_iter().flatten().flatten().any(|it| match fs::read(it.path()) {
-        Ok(bytes) => bytes.windows(wanted.len()).any(|part| part == wanted),
-        Err(_) => has_bytes(&it.path(), wanted),
-    })
+    fs::read_dir(folder)
+        .into_iter()
+        .flatten()
+        .flatten()
+        .any(|it| match fs::read(it.path()) {
+            Ok(bytes) => bytes.windows(wanted.len()).any(|part| part == wanted),
+            Err(_) => has_bytes(&it.path(), wanted),
+        })
 }
 
 #[test]
@@ -80,18 +93,28 @@ fn a_hidden_field_reaches_neither_the_member_nor_her_next_club() {
     import(&federation, "Remarks", "keep-away");
     import(&federation, "Conduct", "cleared");
     let copy = || ida.json("members data").to_string().to_lowercase();
-    let is_blind = || ["suspected", "keep-away", "cleared", "\"conduct"].map(|it| !copy().contains(it));
+    let is_blind =
+        || ["suspected", "keep-away", "cleared", "\"conduct"].map(|it| !copy().contains(it));
     assert_eq!(is_blind(), [true; 4], "{}", copy());
     wait_for_split(&federation, |row| texts_in(row) == 2);
-    operator.cli("members export alpha").assert_prints("cleared,keep-away");
+    operator
+        .cli("members export alpha")
+        .assert_prints("cleared,keep-away");
     operator.cli("members undo-import alpha --yes");
-    operator.cli("members export alpha").assert_prints("suspected,keep-away");
+    operator
+        .cli("members export alpha")
+        .assert_prints("suspected,keep-away");
 
     let before = federation.row(0, b"club-record/ida/alpha").unwrap();
-    operator.browser().open("/desk/members/ida").submit("Save", &[("Conduct", "watched")]);
+    operator
+        .browser()
+        .open("/desk/members/ida")
+        .submit("Save", &[("Conduct", "watched")]);
     ida.cli("members details ida --phone 0123");
     wait_for_split(&federation, |row| row != before);
-    operator.cli("members export alpha").assert_prints("watched,keep-away");
+    operator
+        .cli("members export alpha")
+        .assert_prints("watched,keep-away");
     assert_eq!(is_blind(), [true; 4], "{}", copy());
 
     add_beta(&federation);
@@ -105,11 +128,16 @@ fn a_hidden_field_reaches_neither_the_member_nor_her_next_club() {
     wait_until("the split", || {
         let sealed = federation.row(0, b"person/ida").unwrap();
         std::thread::sleep(std::time::Duration::from_millis(500));
-        (federation.row(0, b"person/ida") == Some(sealed)).then_some(()).ok_or_else(String::new)
+        (federation.row(0, b"person/ida") == Some(sealed))
+            .then_some(())
+            .ok_or_else(String::new)
     });
     pay_and_leave(&federation);
     let list = move_to("beta", "free").stdout;
-    assert!(list.contains("Elm Street 7") && !list.contains("watched"), "{list}");
+    assert!(
+        list.contains("Elm Street 7") && !list.contains("watched"),
+        "{list}"
+    );
     assert!(!copy().contains("watched"), "{}", copy());
 }
 
@@ -118,7 +146,9 @@ fn an_invoice_keeps_its_addressee_after_a_move_and_an_erasure() {
     let federation = start(1);
     let (ida, operator) = (ida(&federation), federation.operator());
     let addressee = || {
-        let reply = operator.rest().get("memberships/ida?details=true&from_invoice=ida.0001");
+        let reply = operator
+            .rest()
+            .get("memberships/ida?details=true&from_invoice=ida.0001");
         reply.json()["view"]["addressee"]["address"].clone()
     };
     wait_for_split(&federation, |row| texts_in(row) == 1);
@@ -131,7 +161,10 @@ fn an_invoice_keeps_its_addressee_after_a_move_and_an_erasure() {
     ida.cli("members erase ida");
     assert_eq!(addressee(), "Elm Street 7");
     let copy = ida.json("members data").to_string();
-    assert!(copy.contains("Elm Street 7") && !copy.contains("Oak Lane"), "{copy}");
+    assert!(
+        copy.contains("Elm Street 7") && !copy.contains("Oak Lane"),
+        "{copy}"
+    );
 }
 
 #[test]
@@ -143,7 +176,10 @@ fn a_former_members_copy_has_her_own_messages_and_no_others() {
     pay_and_leave(&federation);
     for copy in [ida.json("members data"), operator.json("members data ida")] {
         let copy = copy.to_string();
-        assert!(copy.contains("Who has the drill?") && !copy.contains("cellar"), "{copy}");
+        assert!(
+            copy.contains("Who has the drill?") && !copy.contains("cellar"),
+            "{copy}"
+        );
     }
 }
 
@@ -154,7 +190,12 @@ fn a_clubs_files_are_on_no_disk_in_clear_and_open_only_for_their_readers() {
     federation.write("alarm.txt", SECRET);
     operator.cli("files put alpha ./alarm.txt");
     operator.cli("files put alpha ./alarm.txt --name all.txt --for members");
-    assert!(operator.at_node(1).refusal("files put alpha ./alarm.txt").contains("data custodians"));
+    assert!(
+        operator
+            .at_node(1)
+            .refusal("files put alpha ./alarm.txt")
+            .contains("data custodians")
+    );
     federation.write("plain.txt", "For booting");
     operator.cli("files put alpha ./plain.txt --unencrypted");
     let max = federation.user("max");
@@ -162,17 +203,30 @@ fn a_clubs_files_are_on_no_disk_in_clear_and_open_only_for_their_readers() {
 
     let get = |user: &User<'_>, name: &str| {
         let client = federation.browser().client().with_token(&user.token());
-        let answer = client.with_header("range", "bytes=4-").get(&format!("/files/alpha/{name}"));
+        let answer = client
+            .with_header("range", "bytes=4-")
+            .get(&format!("/files/alpha/{name}"));
         (answer.status == 206).then_some(answer.body)
     };
     let rest = Some(SECRET[4..].to_owned());
-    assert_eq!([&operator, &ida, &max].map(|it| get(it, "alarm.txt")), [rest.clone(), None, None]);
-    assert_eq!([&operator, &ida, &max].map(|it| get(it, "all.txt")), [rest.clone(), rest, None]);
+    assert_eq!(
+        [&operator, &ida, &max].map(|it| get(it, "alarm.txt")),
+        [rest.clone(), None, None]
+    );
+    assert_eq!(
+        [&operator, &ida, &max].map(|it| get(it, "all.txt")),
+        [rest.clone(), rest, None]
+    );
     assert_eq!(get(&max, "plain.txt"), None);
     ida.cli("files get alpha all.txt --to ./got.txt");
-    assert_eq!(fs::read_to_string(federation.path("got.txt")).unwrap(), SECRET);
+    assert_eq!(
+        fs::read_to_string(federation.path("got.txt")).unwrap(),
+        SECRET
+    );
     wait_until("the other node's copies", || {
-        has_bytes(&federation.path("node-2"), b"For booting").then_some(()).ok_or_else(String::new)
+        has_bytes(&federation.path("node-2"), b"For booting")
+            .then_some(())
+            .ok_or_else(String::new)
     });
     for node in ["node-1", "node-2"] {
         assert!(!has_bytes(&federation.path(node), b"7319"), "{node}");
@@ -181,7 +235,8 @@ fn a_clubs_files_are_on_no_disk_in_clear_and_open_only_for_their_readers() {
 
 #[test]
 fn a_picture_from_before_the_club_is_encrypted_and_still_has_thumbnails() {
-    const PIXEL: &[u8] = b"GIF89a\x01\0\x01\0\x80\0\0\0\0\0\xff\xff\xff,\0\0\0\0\x01\0\x01\0\0\x02\x02D\x01\0;";
+    const PIXEL: &[u8] =
+        b"GIF89a\x01\0\x01\0\x80\0\0\0\0\0\xff\xff\xff,\0\0\0\0\x01\0\x01\0\0\x02\x02D\x01\0;";
     let federation = Federation::start();
     federation.add_site();
     let operator = federation.operator();
@@ -192,10 +247,13 @@ fn a_picture_from_before_the_club_is_encrypted_and_still_has_thumbnails() {
     let before = file();
     operator.cli("club set alpha --custodians alpha");
     wait_until("the file's encryption", || {
-        (file()["digest"] != before["digest"]).then_some(()).ok_or_else(|| file().to_string())
+        (file()["digest"] != before["digest"])
+            .then_some(())
+            .ok_or_else(|| file().to_string())
     });
     operator.cli("files get alpha dot.gif --to ./after.gif");
-    let [before, after] = ["before.gif", "after.gif"].map(|it| fs::read(federation.path(it)).unwrap());
+    let [before, after] =
+        ["before.gif", "after.gif"].map(|it| fs::read(federation.path(it)).unwrap());
     assert_eq!(before, after);
     let client = federation.browser().client().with_token(&operator.token());
     let thumbnail = client.request("HEAD", "/files/alpha/dot.gif?side=64", "");

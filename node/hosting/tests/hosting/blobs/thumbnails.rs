@@ -13,7 +13,15 @@ use crate::blobs::shelf::{count, holding};
 
 async fn ask(shelf: &Shelf, digest: &Digest, side: u32) -> Result<Response, ServeError> {
     let headers = HeaderMap::new();
-    respond(shelf, (*digest).into(), "a.png", Some(side), &Method::GET, &headers).await
+    respond(
+        shelf,
+        (*digest).into(),
+        "a.png",
+        Some(side),
+        &Method::GET,
+        &headers,
+    )
+    .await
 }
 
 async fn thumbnail(bytes: &[u8], side: u32) -> Vec<u8> {

@@ -35,11 +35,18 @@ pub(super) fn known_owner(state: &dyn StateRead, site_id: &SiteId, fob: Option<&
     let is_known = |fob: &&Fob| {
         fob.site_id == site_id || !rights::roles(state, &fob.member_id, site_id).is_empty()
     };
-    fob.filter(is_known).map(|fob| fob.member_id.clone()).unwrap_or_default()
+    fob.filter(is_known)
+        .map(|fob| fob.member_id.clone())
+        .unwrap_or_default()
 }
 
 /// Adds what a list does not say: whose the fob is, and why it is not on the list.
-pub(super) fn explain(state: &dyn StateRead, at: &Entrance, fob: Option<&Fob>, entry: &mut Passage) {
+pub(super) fn explain(
+    state: &dyn StateRead,
+    at: &Entrance,
+    fob: Option<&Fob>,
+    entry: &mut Passage,
+) {
     let verdict = at.verdict(state, at.for_fob(state, &entry.fob_id), entry.time_ms);
     if entry.verdict() == Verdict::NotListed && verdict != Verdict::Open {
         entry.set_verdict(verdict);

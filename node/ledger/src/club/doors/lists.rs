@@ -155,7 +155,10 @@ pub(super) fn remove(scope: &mut Scope<'_>, door: &Door) {
 
 pub(super) fn update_entry(scope: &mut Scope<'_>, at: &Entrance, fob_id: &[u8]) {
     let key = pass(&at.door, fob_id);
-    match (entry(scope, scope.protocol_version(), at, fob_id), scope.get(&key)) {
+    match (
+        entry(scope, scope.protocol_version(), at, fob_id),
+        scope.get(&key),
+    ) {
         (right, listed) if right == listed => return,
         (Some(right), _) => scope.put_bytes(key, &right),
         (None, _) => scope.delete(key),

@@ -92,7 +92,9 @@ fn club_id(state: &dyn StateRead, site_id: &SiteId) -> Option<SiteId> {
 
 /// A batch that does not fit is dropped, because refusing it would hold up all later reports.
 fn reported(scope: &mut Scope<'_>, machine: &Machine, log: &SealedLog) {
-    let owner = texts::text_key(scope, &log.key_id).unwrap_or_default().owner();
+    let owner = texts::text_key(scope, &log.key_id)
+        .unwrap_or_default()
+        .owner();
     if owner.kind() != TextKeyKind::Log
         || log.sealed.len() > SEALED_LOG_BYTES_MAX
         || machine_records::door(scope, &machine.id).is_none()
@@ -103,7 +105,11 @@ fn reported(scope: &mut Scope<'_>, machine: &Machine, log: &SealedLog) {
     let is_at_club = club_id(scope, &machine.site).as_ref() == Some(&owner.site_id);
     let batch = LogBatch {
         machine_id: machine.id.clone(),
-        site_id: if is_at_club { machine.site.clone() } else { owner.site_id },
+        site_id: if is_at_club {
+            machine.site.clone()
+        } else {
+            owner.site_id
+        },
         time_ms: scope.time_ms(),
         log: Some(log.clone()),
     };
@@ -122,7 +128,11 @@ fn conclude(scope: &mut Scope<'_>) {
     let mut clubs = BTreeSet::from_iter(named.into_iter().map(|it| it.site_id));
     for key in scope.changed(log_keys::ROWS) {
         let mut parts = key[log_keys::ROWS.len()..].split(|byte| *byte == b'/');
-        clubs.extend(parts.next().map(|id| String::from_utf8_lossy(id).as_ref().into()));
+        clubs.extend(
+            parts
+                .next()
+                .map(|id| String::from_utf8_lossy(id).as_ref().into()),
+        );
     }
     if !clubs.is_empty() {
         for id in doors_of_clubs(scope, &clubs) {
@@ -176,11 +186,12 @@ pub fn next_log_keys(state: &dyn StateRead, node: &str) -> Vec<(u64, KeyChoice)>
 }
 
 /// The batches of one machine, the newest first, or else those of all machines.
-pub fn log_batches<'s>(
-    state: &'s dyn StateRead,
-    machine_id: Option<&MachineId>,
-) -> impl Iterator<Item = LogBatch> + use<'s> {
-    tables::rows(state, &machine_id.map_or_else(|| BATCHES.table.to_vec(), |id| BATCHES.of(id)))
+#[must_use]
+pub fn log_batches(state: &dyn StateRead, machine_id: Option<&MachineId>) -> Vec<LogBatch> {
+    match machine_id {
+        Some(id) => BATCHES.newest(state, id, usize::MAX),
+        None => tables::rows(state, BATCHES.table).collect(),
+    }
 }
 
 /// By door and time: what doors have shown to this node, with the site at which they stood.
@@ -201,7 +212,10 @@ pub fn note_door_entries(
     let at = at.filter(|at| at.machine.curve_key == curve_key);
     let is_plain = |it: &Passage| it.fob_id.len() == 32 && it.member_id.len() <= 32;
     let refusal = || denied(reason!("door.entries"));
-    ensure(said.passages.len() <= ENTRIES_MAX && said.passages.iter().all(is_plain), refusal)?;
+    ensure(
+        said.passages.len() <= ENTRIES_MAX && said.passages.iter().all(is_plain),
+        refusal,
+    )?;
     let (at, mut kept) = (at.ok_or_else(refusal)?, BTreeMap::new());
     said.public_ms.clear();
     for it in &mut said.passages {
@@ -216,7 +230,16 @@ pub fn note_door_entries(
             said.public_ms.push(it.time_ms);
         } else {
             let machine_id = said.machine_id.clone();
-            kept.insert(it.time_ms, (at.machine.site.clone(), Passage { machine_id, ..it.clone() }));
+            kept.insert(
+                it.time_ms,
+                (
+                    at.machine.site.clone(),
+                    Passage {
+                        machine_id,
+                        ..it.clone()
+                    },
+                ),
+            );
         }
     }
     if let Some((cache, _)) = state.cache() {
@@ -233,19 +256,30 @@ pub fn note_door_entries(
 
 /// What one door, or every door, has shown to this node lately, each with its site.
 #[must_use]
-pub fn shown_entries(state: &dyn StateRead, machine_id: Option<&MachineId>) -> Vec<(SiteId, Passage)> {
+pub fn shown_entries(
+    state: &dyn StateRead,
+    machine_id: Option<&MachineId>,
+) -> Vec<(SiteId, Passage)> {
     let Some((cache, _)) = state.cache() else {
         return Vec::new();
     };
     cache.with(|shown: &mut Shown| {
-        let doors = shown.0.iter().filter(|(id, _)| machine_id.is_none_or(|it| it == *id));
+        let doors = shown
+            .0
+            .iter()
+            .filter(|(id, _)| machine_id.is_none_or(|it| it == *id));
         doors.flat_map(|(_, own)| own.values().cloned()).collect()
     })
 }
 
 /// Prepares entries of one site for showing. Those that have expired go, and so do an erased member's.
 /// One that no custodian has explained gets the member who has had its fob since before.
-pub fn settle_entries(state: &dyn StateRead, site_id: &SiteId, now_ms: u64, all: &mut Vec<Passage>) {
+pub fn settle_entries(
+    state: &dyn StateRead,
+    site_id: &SiteId,
+    now_ms: u64,
+    all: &mut Vec<Passage>,
+) {
     let retention_ms = club_records::retention_ms(state, site_id);
     all.retain_mut(|it| {
         let fob = fobs::find(state, &it.fob_id).ok();

@@ -1,7 +1,9 @@
 //! Reads of members' histories, and of a club's fields and documents.
 
 use dctrl_proto::site::{Permission, permits};
-use dctrl_proto::v1::{CallerReply, Club, ClubDocument, MemberEvent, MemberId, PersonalDetails, SiteId};
+use dctrl_proto::v1::{
+    CallerReply, Club, ClubDocument, MemberEvent, MemberId, PersonalDetails, SiteId,
+};
 
 use super::{documents, history};
 use crate::StateRead;
@@ -37,7 +39,9 @@ pub fn member_history(
 pub fn hide_hidden_fields(state: &dyn StateRead, caller: &CallerReply, all: &mut Vec<MemberEvent>) {
     let usual = PersonalDetails::default().fields().map(|(name, _)| name);
     all.retain_mut(|it| {
-        if it.kind != "details" || it.names.is_empty() || may_at(caller, Permission::Read, &it.site_id)
+        if it.kind != "details"
+            || it.names.is_empty()
+            || may_at(caller, Permission::Read, &it.site_id)
         {
             return true;
         }

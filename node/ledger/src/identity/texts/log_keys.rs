@@ -45,11 +45,13 @@ fn owner(club_id: &SiteId) -> TextOwner {
 }
 
 /// The custodians of the club at this very site, and its key for new entries if it has one.
-pub(crate) fn current(state: &dyn StateRead, club_id: &SiteId) -> Option<(KeyChoice, Option<TextKey>)> {
+pub(crate) fn current(
+    state: &dyn StateRead,
+    club_id: &SiteId,
+) -> Option<(KeyChoice, Option<TextKey>)> {
     let choice = key_choice(state, &owner(club_id))?;
-    let is_held = |key: &&TextKey| {
-        (choice.custodians.iter()).any(|it| custodians::holds(it, &key.wraps))
-    };
+    let is_held =
+        |key: &&TextKey| (choice.custodians.iter()).any(|it| custodians::holds(it, &key.wraps));
     let newest = choice.usable.iter().filter(is_held);
     let newest = newest.max_by_key(|key| key.added_ms).cloned();
     Some((choice, newest))

@@ -25,7 +25,7 @@ fn report(all: &mut Federation, key_id: &str, bytes: usize) {
 }
 
 fn batches(all: &Federation) -> usize {
-    query::log_batches(&all.state, None).count()
+    query::log_batches(&all.state, None).len()
 }
 
 #[test]
@@ -33,11 +33,21 @@ fn a_periods_key_is_destroyed_when_its_last_entry_has_been_kept_for_the_retentio
     let mut all = hall();
     all.set_club(json!({"retention_days": 3, "lock_days": 0}));
     all.wait(2_000);
-    assert_eq!(list(&all).log_key.unwrap().key_id, "", "the door holds its entries back");
-    assert_eq!(all.says(NODES[3], "text_key.add", &key(1)), "text_key.custodian");
+    assert_eq!(
+        list(&all).log_key.unwrap().key_id,
+        "",
+        "the door holds its entries back"
+    );
+    assert_eq!(
+        all.says(NODES[3], "text_key.add", &key(1)),
+        "text_key.custodian"
+    );
     let first = all.makes(NODES[0], "text_key.add", key(1));
     assert_eq!(list(&all).log_key.unwrap().key_id, first);
-    assert_eq!(all.says(NODES[0], "text_key.add", &key(2)), "text_key.exists");
+    assert_eq!(
+        all.says(NODES[0], "text_key.add", &key(2)),
+        "text_key.exists"
+    );
     report(&mut all, &first, 2_096);
     report(&mut all, &first, 9_000);
     report(&mut all, "0123456789abcdef", 2_096);
@@ -46,7 +56,8 @@ fn a_periods_key_is_destroyed_when_its_last_entry_has_been_kept_for_the_retentio
     all.wait(DAY);
     let second = all.makes(NODES[0], "text_key.add", key(2));
     assert_eq!(list(&all).log_key.unwrap().key_id, second);
-    let exists = |all: &Federation| [&first, &second].map(|id| query::text_key(&all.state, id).is_some());
+    let exists =
+        |all: &Federation| [&first, &second].map(|id| query::text_key(&all.state, id).is_some());
     for _ in 0..71 {
         all.wait(HOUR);
     }
@@ -58,7 +69,11 @@ fn a_periods_key_is_destroyed_when_its_last_entry_has_been_kept_for_the_retentio
 #[test]
 fn only_a_fob_that_is_nobodys_is_made_public_and_only_the_door_shows_entries() {
     let mut all = hall();
-    all.does(OPERATOR, "membership.end", json!({"member_id": "bob", "ban": true}));
+    all.does(
+        OPERATOR,
+        "membership.end",
+        json!({"member_id": "bob", "ban": true}),
+    );
     let entry = |number: u8, age_ms| Passage {
         time_ms: all.now_ms - age_ms,
         fob_id: tap(number.into()).id(),
@@ -71,11 +86,19 @@ fn only_a_fob_that_is_nobodys_is_made_public_and_only_the_door_shows_entries() {
         passages: vec![entry(1, 1), entry(7, 2), entry(8, 60_000)],
         ..DoorEntries::default()
     };
-    let own = query::machine(&all.state, &said.machine_id).unwrap().curve_key;
+    let own = query::machine(&all.state, &said.machine_id)
+        .unwrap()
+        .curve_key;
     let note = |key| query::note_door_entries(&all.state, all.now_ms, &key, said.clone());
     assert_eq!(note([0; 32]).unwrap_err().rule, "door.entries");
     let answer = note(own.try_into().unwrap()).unwrap();
     assert_eq!(answer.public_ms, [all.now_ms - 2]);
-    let explained = answer.passages.iter().map(|it| (it.member_id.as_str(), it.offline));
-    assert_eq!(Vec::from_iter(explained), [("bob", false), ("", false), ("", true)]);
+    let explained = answer
+        .passages
+        .iter()
+        .map(|it| (it.member_id.as_str(), it.offline));
+    assert_eq!(
+        Vec::from_iter(explained),
+        [("bob", false), ("", false), ("", true)]
+    );
 }

@@ -2,7 +2,7 @@
 
 use dctrl_ledger::StateRead;
 use dctrl_proto::proof::{LEAF, SALT_BYTES, commitment, hash};
-use dctrl_proto::v1::{Dispatch, PartnerLetter, RowProof, Spent, Verdict};
+use dctrl_proto::v1::{Dispatch, PartnerLetter, RowProof, Spent};
 use prost::Message;
 
 use super::*;

@@ -15,7 +15,9 @@ async fn entries(federation: &Federation, node: u16) -> Result<usize> {
     let line = format!("{LOG} --node {}", federation.api_url(node));
     let log: PassageList = serde_json::from_value(federation.cli().line(&line).await?)?;
     let is_bobs = |id: &str| !["", "alice"].contains(&id);
-    Ok((log.passages.iter()).filter(|it| is_bobs(&it.member_id)).count())
+    Ok((log.passages.iter())
+        .filter(|it| is_bobs(&it.member_id))
+        .count())
 }
 
 async fn shows(federation: &Federation, count: usize) -> Result<()> {
@@ -36,20 +38,28 @@ pub(super) async fn go(federation: &mut Federation, front: &mut Front) -> Result
     let before = reports(federation).await?;
     front.opens_for(BOBS_FOB).await?;
     shows(federation, 2).await?;
-    ensure!(reports(federation).await? == before, "the ledger heard of it");
-    let fobs: FobList = serde_json::from_value(federation.cli().line("fobs list --site alpha").await?)?;
+    ensure!(
+        reports(federation).await? == before,
+        "the ledger heard of it"
+    );
+    let fobs: FobList =
+        serde_json::from_value(federation.cli().line("fobs list --site alpha").await?)?;
     let mut working = fobs.fobs.iter().filter(|it| !it.revoked);
     ensure!(working.all(|it| it.last.is_some()), "{fobs:?}");
 
     federation.kill_node(0);
     front.make_batch_due()?;
     until(LIMIT, "the door's batch", async || {
-        let text = std::fs::read_to_string(federation.machine_dir("front").join("journal/door-log"))?;
+        let text =
+            std::fs::read_to_string(federation.machine_dir("front").join("journal/door-log"))?;
         Ok((!text.contains("fob_id")).then_some(()))
     })
     .await?;
     federation.start_node(0)?;
     shows(federation, 2).await?;
-    ensure!(entries(federation, 1).await? == 0, "another node shows who came");
+    ensure!(
+        entries(federation, 1).await? == 0,
+        "another node shows who came"
+    );
     Ok(())
 }
