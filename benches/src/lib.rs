@@ -7,6 +7,7 @@
 mod buyer;
 pub mod consensus;
 pub mod crowd;
+pub mod door;
 pub mod idle;
 pub mod import;
 pub mod large;

@@ -4,7 +4,7 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use clap::{Parser, Subcommand};
-use dctrl_benches::{consensus, crowd, idle, import, large, pages, restart, tool, vend, wan};
+use dctrl_benches::{consensus, crowd, door, idle, import, large, pages, restart, tool, vend, wan};
 use dctrl_testnet::Programs;
 
 /// Measure a federation of processes on this machine.
@@ -24,6 +24,8 @@ enum Command {
     Vend(vend::Arguments),
     /// Purchases and catching up on home connections
     Wan(wan::Arguments),
+    /// From a fob to a door's lock, online and offline
+    Door(door::Arguments),
     /// From a fob to a tool's relay, online and offline
     Tool(tool::Arguments),
     /// Throughput and latency of consensus, without a ledger
@@ -62,6 +64,7 @@ async fn run(arguments: Arguments) -> anyhow::Result<ExitCode> {
         Command::Vend(bench) => vend::run(bench, programs).await,
         Command::Wan(bench) => wan::run(bench, programs).await,
         Command::Consensus(bench) => consensus::run(bench, programs).await,
+        Command::Door(bench) => door::run(bench, programs).await,
         Command::Tool(bench) => tool::run(bench, programs).await,
         Command::Idle(bench) => idle::run(bench, programs).await,
         Command::Restart(bench) => restart::run(bench, programs).await,

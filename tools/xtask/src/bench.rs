@@ -19,6 +19,8 @@ pub(crate) enum Bench {
     Vend(Own),
     /// Purchases and catching up on home connections, with delay, slow uplinks and lost packets.
     Wan(Own),
+    /// From a fob to a door's lock, online and offline.
+    Door(Own),
     /// From a fob to a tool's relay, online and offline.
     Tool(Own),
     /// Throughput and latency of consensus over processes.
@@ -71,6 +73,7 @@ impl Bench {
             }
             Self::Core { arguments } => return build::core_benches(project, arguments),
             Self::Consensus(own) => ("consensus", own),
+            Self::Door(own) => ("door", own),
             Self::Wan(own) => ("wan", own),
             Self::Idle(own) => ("idle", own),
             Self::Restart(own) => ("restart", own),
