@@ -14,6 +14,7 @@ use dctrl_ledger::{StateRead, audience::Reader, personal::Viewer, query};
 use dctrl_proto::{
     action::Payload,
     status::from_status,
+    text::Encrypted,
     v1::{
         FileName, FilePiece, FilePut, Refusal,
         RefusalCode::{Denied, Exhausted, Invalid, Unavailable},
@@ -252,21 +253,27 @@ impl Hosting {
             },
         ) = (&self.parts.service, who);
         let keyring = service.gateway().keyring();
-        let (file, secret) = service
+        let (file, key) = service
             .read_state(move |state| {
-                let reader = query::file_reader(state, reader, &caller, &file.site_id);
-                let file = query::file(state, &reader, &file.site_id, &file.name)?;
+                let FileName { site_id, name } = &file;
                 let viewer = match key {
                     None if reader == Reader::Officer => Viewer::trusted(),
                     _ => Viewer::of_key(state, &key.unwrap_or_default()),
                 };
-                let mut secret = file.key.clone();
-                Decryptor::new(state, keyring, viewer).text(&mut secret);
-                Ok((file, secret))
+                // The key's readers come first, because they stay the same if the site changes hands.
+                let stored = query::file(state, &Reader::Officer, site_id, name)?;
+                let decryptor = Decryptor::new(state, keyring, viewer);
+                let secret =
+                    Encrypted::parse(&stored.key).and_then(|it| decryptor.content(&it).ok());
+                if secret.is_none() {
+                    let reader = query::file_reader(state, reader, &caller, site_id);
+                    query::file(state, &reader, site_id, name)?;
+                }
+                let key = FileKey::parse(secret.as_ref().map_or(&stored.key, |it| &it.text));
+                Ok((stored, key))
             })
             .await?;
-        let key = FileKey::parse(&secret);
-        if key.is_none() && !secret.is_empty() {
+        if key.is_none() && !file.key.is_empty() {
             service.require_custody(file.site_id.clone()).await?;
             let message = "This file is encrypted, and its key is not for you.";
             return Err(refused(Denied, "file.reader", message));

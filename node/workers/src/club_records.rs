@@ -170,6 +170,9 @@ fn draft(it: SplitContext, versions: Versions, stored: &[PersonalDetails; 2]) ->
             club.move_entries(&it.fields, true, &mut entries);
         }
     }
+    entries
+        .values
+        .retain(|value| it.fields.iter().any(|field| field.id == value.field_id));
     if let Some((first_ms, newest_ms)) = it.invoiced_ms {
         let confirmed = match person.is_unconfirmed {
             true => (present.clone()).confirmed_by(&club.clone().unwrap_or_default()),

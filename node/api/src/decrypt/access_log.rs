@@ -31,6 +31,10 @@ impl Decryptor<'_> {
     /// older batches once it has `enough`.
     fn door_entries(&self, machine_id: Option<&MachineId>, enough: usize) -> Vec<Passage> {
         let (state, now_ms) = (self.state, now_ms());
+        // If this node lacks the key, the answer says that a custodian has more.
+        if let Some(id) = machine_id.and_then(|id| query::log_key_id(state, id)) {
+            self.key(&id);
+        }
         let readable = |site_id: &SiteId, club_id: Option<&SiteId>, mut entries: Vec<Passage>| {
             if !entries.is_empty() {
                 query::settle_entries(state, site_id, now_ms, &mut entries);

@@ -36,7 +36,7 @@ pub(crate) const KEYS: &[u8] = b"text-key/";
 /// By id: its [`Origin`].
 const OWNERS: &[u8] = b"text-key-owner/";
 
-/// The height of the last block in which a club named other custodians, or keys were destroyed.
+/// The height of the last block in which a club named other custodians or fields, or keys were destroyed.
 pub(crate) const CHANGED: &[u8] = b"text-custody-changed";
 
 pub(crate) static FEATURE: Feature = Feature {

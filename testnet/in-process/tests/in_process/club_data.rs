@@ -260,3 +260,32 @@ fn a_picture_from_before_the_club_is_encrypted_and_still_has_thumbnails() {
     assert_eq!(thumbnail.header("content-type"), "image/jpeg");
     assert!(!has_bytes(&federation.path("node-1"), b"JFIF"));
 }
+
+#[test]
+fn values_follow_their_fields_and_a_sub_site_takes_neither_them_nor_its_files_along() {
+    let federation = start(1);
+    let (ida, operator) = (ida(&federation), federation.operator());
+    operator.cli("sites set cellar --name Cellar --parent alpha");
+    ida.cli("messages post cellar Hello");
+    federation.write("alarm.txt", SECRET);
+    operator.cli("files put cellar ./alarm.txt");
+    let max = federation.user("max");
+    operator.cli("decisions propose-member max --role auditor --public-key ./keys/max.key");
+    operator.cli("decisions propose-site cellar --operator max");
+    operator.cli("files get cellar alarm.txt --to ./got.txt");
+    max.refusal("files get cellar alarm.txt --to ./other.txt");
+
+    set_fields(&federation, "alpha", "Change");
+    operator
+        .browser()
+        .open("/desk/members/ida")
+        .submit("Save", &[("Conduct", "watched")]);
+    wait_for_split(&federation, |row| texts_in(row) == 1);
+    set_fields(&federation, "alpha", "Hidden");
+    wait_for_split(&federation, |row| texts_in(row) == 2);
+    operator
+        .cli("members export alpha")
+        .assert_prints("watched");
+    operator.cli(r#"submit club.fields '{"site_id": "alpha"}'"#);
+    wait_for_split(&federation, |row| texts_in(row) == 1);
+}

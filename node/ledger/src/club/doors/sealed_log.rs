@@ -149,6 +149,10 @@ pub(super) fn key_at(state: &dyn StateRead, site_id: &SiteId) -> Option<LogKey> 
     let roster = nodes::query::roster(state);
     let named = (roster.all().filter_map(|it| it.node.as_ref()))
         .filter(|it| custodians::is_among(&choice.custodians, &it.name));
+    // A club that has lost its custodians must not have its log published meanwhile.
+    if choice.custodians.is_empty() && texts::of(state, &choice.owner.name()).is_empty() {
+        return None;
+    }
     let key = key.unwrap_or_default();
     Some(LogKey {
         site_id: club_id,
@@ -156,7 +160,13 @@ pub(super) fn key_at(state: &dyn StateRead, site_id: &SiteId) -> Option<LogKey> 
         public_key: key.public_key,
         custodians: named.map(|it| it.curve_key.clone()).collect(),
     })
-    .filter(|it| !it.custodians.is_empty())
+}
+
+/// The id of the key for which a door encrypts now.
+#[must_use]
+pub fn log_key_id(state: &dyn StateRead, machine_id: &MachineId) -> Option<String> {
+    let site_id = doors::entrance(state, machine_id).ok()?.machine.site;
+    Some(key_at(state, &site_id)?.key_id)
 }
 
 /// The doors of the clubs at or above these sites.

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::action::Payload;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     Club, MemberField, MemberFieldAccess, MemberFieldKind, MemberFieldsSet, Refusal,
 };
@@ -14,8 +15,8 @@ use crate::core::ids;
 use crate::core::refuse::{ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
-use crate::identity::club_records;
 use crate::identity::sites::rights;
+use crate::identity::{club_records, texts};
 
 const FIELDS_MAX: usize = 20;
 /// They are part of the club's record, which billing reads for each member.
@@ -69,6 +70,10 @@ impl Action for MemberFieldsSet {
                 ..club
             },
         );
+        // Their values may now belong to the club, or to nobody.
+        if scope.has(Change::DataStaysWithClub) {
+            texts::custody_changed(scope);
+        }
         self.site_id.into()
     }
 }

@@ -3,7 +3,7 @@
 //! A custodian makes a key for whoever drafts an action there. So the keys are counted apart for
 //! each operator's sites, and one operator cannot use up what another's club needs.
 
-use dctrl_proto::v1::{MemberId, Refusal, TextKey, TextOwner};
+use dctrl_proto::v1::{MemberId, Refusal, TextKey, TextKeyKind, TextOwner};
 
 use crate::core::deadlines::Queue;
 use crate::core::keys::text;
@@ -22,6 +22,8 @@ pub(super) const TABLES: &[&[u8]] = &[COUNTS, DEADLINES, DUE];
 const KEYS_MAX: u64 = 30_000;
 /// For one member or site, so that one action can destroy them.
 const PER_OWNER_MAX: usize = 32;
+/// A club that lengthens its retention time keeps the keys of its short periods for longer.
+const LOG_KEYS_MAX: usize = 128;
 
 /// By key. Destroys one that was made for a newcomer who has not joined after all.
 pub(super) static UNCLAIMED: Queue = Queue {
@@ -75,12 +77,16 @@ pub fn require_key_allowance(
     let operator_id = operator_of(state, owner);
     let mut own = texts::of(state, &owner.name());
     own.retain(|key| key.added_by == node && counted_for(state, key) == operator_id.as_str());
+    let own_max = match owner.kind() {
+        TextKeyKind::Log => LOG_KEYS_MAX,
+        _ => PER_OWNER_MAX,
+    };
     ensure(
-        own.len() < PER_OWNER_MAX && count(state, &counter(node, &operator_id)) < KEYS_MAX,
+        own.len() < own_max && count(state, &counter(node, &operator_id)) < KEYS_MAX,
         || {
             exhausted(reason!(
                 "text_key.count",
-                per_owner_max = PER_OWNER_MAX,
+                per_owner_max = own_max,
                 keys_max = KEYS_MAX
             ))
         },

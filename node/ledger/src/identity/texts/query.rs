@@ -50,6 +50,7 @@ pub fn key_choice(state: &dyn StateRead, owner: &TextOwner) -> Option<KeyChoice>
                 .map(|wrap| &wrap.node)
                 .chain([&key.added_by]);
             key.owner().kind == owner.kind
+                && (owner.kind() == TextKeyKind::Profile || key.owner().site_id == site_id)
                 && texts::site_of_key(state, key) == site_id
                 && !key.retired
                 && had_it.all(|node| custodians::is_among(&named, node))

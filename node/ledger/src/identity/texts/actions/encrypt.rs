@@ -38,7 +38,9 @@ fn may_replace(
 }
 
 fn encrypt(scope: &mut Scope<'_>, node: &str, row: &EncryptedRow) {
-    let Some((table, before)) = personal::table_of(&row.key).zip(scope.get(&row.key)) else {
+    let mut tables = scope.features().flat_map(|feature| feature.personal);
+    let table = tables.find(|it| row.key.starts_with(it.table));
+    let Some((table, before)) = table.zip(scope.get(&row.key)) else {
         return;
     };
     let mut position = 0;
