@@ -136,6 +136,7 @@ pub struct DoorConfig {
     pub signal_line: Option<u32>,
     pub open_ms: u64,
     pub can_stay_unlocked: bool,
+    pub ask_ms: u64,
     pub held_s: u64,
     pub clock: PathBuf,
 }

@@ -327,6 +327,15 @@ pub const SCHEMA: &[Key] = &[
          A strike that is not rated for continuous power will overheat.",
     ),
     Key::with_default(
+        "door.ask_ms",
+        Kind::Integer {
+            min: 100,
+            max: 10_000,
+        },
+        "1500",
+        "Has no effect, because a door decides from its list without asking the nodes.",
+    ),
+    Key::with_default(
         "door.held_s",
         Kind::Integer {
             min: 0,
