@@ -25,7 +25,7 @@ pub(crate) fn table(pool: &DescriptorPool) -> Result<String, String> {
     ))
 }
 
-fn info(field: &FieldDescriptor) -> Option<DynamicMessage> {
+pub(crate) fn info(field: &FieldDescriptor) -> Option<DynamicMessage> {
     let option = field
         .parent_pool()
         .get_extension_by_name("dctrl.v1.field")?;

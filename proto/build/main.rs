@@ -6,6 +6,7 @@
 mod actions;
 mod fields;
 mod json;
+mod kinds;
 mod texts;
 mod types;
 
@@ -40,6 +41,8 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     fs::write(out.join("descriptors.bin"), encoded)?;
     let table = actions::table(&compiler.descriptor_pool())?;
     fs::write(out.join("actions.rs"), table)?;
+    let kinds = kinds::encoded(&compiler.descriptor_pool())?;
+    fs::write(out.join("data_kinds.bin"), kinds)?;
     let fields = fields::table(&compiler.descriptor_pool())?;
     fs::write(out.join("fields.rs"), fields)?;
     fs::write(

@@ -17,6 +17,11 @@ fn privacy(field: &FieldDescriptor) -> &'static str {
     }
 }
 
+/// Whether a field is encrypted.
+pub(crate) fn is_private(field: &FieldDescriptor) -> bool {
+    matches!(privacy(field), "Personal" | "Group")
+}
+
 /// Whether an action's payload has a field that is encrypted, at any depth.
 ///
 /// # Errors
@@ -60,9 +65,7 @@ pub(crate) fn visitors(pool: &DescriptorPool) -> String {
              fn texts(&mut self, {visit}: &mut Visit<'_>) {{\n{body}    }}\n}}\n",
             message.name()
         ));
-        let fields = message
-            .fields()
-            .filter(|one| matches!(privacy(one), "Personal" | "Group"));
+        let fields = message.fields().filter(is_private);
         private.extend(fields.map(|one| (message.name().to_owned(), one.name().to_owned())));
     }
     rust.push(format!(

@@ -29,6 +29,7 @@ pub mod contract;
 mod cost;
 pub mod credential;
 pub mod currency;
+pub mod data_kind;
 mod debt;
 pub mod decimal;
 pub mod door;

@@ -162,7 +162,7 @@ impl Agent {
             return Ok(());
         };
         let reports = change(&mut entrance.log);
-        if let Some(due) = entrance.log.to_show(clock::now().boot_ms) {
+        if let Some(due) = entrance.log.due_for_custodians(clock::now().boot_ms) {
             drop(entrance.to_custodians.try_send(due));
         }
         self.report(reports)?;

@@ -141,7 +141,10 @@ impl Log {
     }
 
     /// The custodians and what to show them, if that is due.
-    pub(crate) fn to_show(&mut self, now_ms: u64) -> Option<(Vec<Vec<u8>>, DoorEntries)> {
+    pub(crate) fn due_for_custodians(
+        &mut self,
+        now_ms: u64,
+    ) -> Option<(Vec<Vec<u8>>, DoorEntries)> {
         let saved = &self.saved;
         if saved.waiting.is_empty() || now_ms < self.show_at_ms {
             return None;

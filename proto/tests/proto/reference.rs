@@ -18,6 +18,17 @@ fn the_list_of_protocol_versions_is_generated_from_the_table_of_changes() {
     assert_current("protocol-versions.md", &reference::protocol_versions());
 }
 
+#[test]
+fn the_table_of_personal_data_is_generated_from_its_declarations() {
+    let page = fs::read_to_string("../docs/reference/personal-data.md").expect("it is there");
+    let (head, rest) = page
+        .split_once("| Data | Readers |")
+        .expect("it has the table");
+    let (_, tail) = rest.split_once("\n\n").expect("the table ends");
+    let table = dctrl_proto::data_kind::table();
+    assert_current("personal-data.md", &format!("{head}{table}\n{tail}"));
+}
+
 fn assert_current(name: &str, now: &str) {
     // Cargo runs the tests of a crate in its folder.
     let path = &Path::new("../docs/reference").join(name);

@@ -38,10 +38,10 @@ fn week(seed: u64) -> (Vec<(u64, usize)>, Vec<Passage>, Vec<Passage>) {
     let mut log = Log::open(folder.path(), &"front".into());
     log.follow(Some(&key));
     let (mut seen, mut came, mut reported) = (Vec::new(), Vec::new(), Vec::new());
-    for minute in 0..=7 * 24 * 60 {
+    for minute in 0..=7 * 24 * 60_u64 {
         let time_ms = 1_000 * BATCH_MS + minute * 60_000;
         let mut reports = log.batches(time_ms);
-        if seed > 0 && minute < 10_000 && (minute * minute + seed) % (11 + seed) == 0 {
+        if seed > 0 && minute < 10_000 && (minute * minute + seed).is_multiple_of(11 + seed) {
             came.push(tap(time_ms, Verdict::Open));
             reports.extend(log.add(tap(time_ms, Verdict::Open)));
         }
@@ -85,7 +85,7 @@ fn a_door_that_moves_leaves_its_entries_to_the_former_club() {
         read(&former, &log.follow(Some(&next))),
         [tap(2, Verdict::Open)]
     );
-    assert_eq!(log.to_show(0), None);
+    assert_eq!(log.due_for_custodians(0), None);
 }
 
 #[test]
@@ -96,8 +96,8 @@ fn a_custodian_explains_a_refusal_but_can_neither_publish_nor_deny_an_opening() 
     for verdict in [Verdict::Open, Verdict::NotListed, Verdict::NotListed] {
         log.add(tap(7, verdict));
     }
-    let (_, mut answer) = log.to_show(0).unwrap();
-    assert_eq!(log.to_show(RETRY_MS - 1), None);
+    let (_, mut answer) = log.due_for_custodians(0).unwrap();
+    assert_eq!(log.due_for_custodians(RETRY_MS - 1), None);
     answer
         .passages
         .iter_mut()

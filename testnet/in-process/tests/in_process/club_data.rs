@@ -100,7 +100,7 @@ fn a_hidden_field_reaches_neither_the_member_nor_her_next_club() {
     operator
         .cli("members export alpha")
         .assert_prints("cleared,keep-away");
-    operator.cli("members undo-import alpha --yes");
+    operator.cli("members undo-import alpha");
     operator
         .cli("members export alpha")
         .assert_prints("suspected,keep-away");
@@ -190,11 +190,9 @@ fn a_clubs_files_are_on_no_disk_in_clear_and_open_only_for_their_readers() {
     federation.write("alarm.txt", SECRET);
     operator.cli("files put alpha ./alarm.txt");
     operator.cli("files put alpha ./alarm.txt --name all.txt --for members");
-    assert!(
-        operator
-            .at_node(1)
-            .refusal("files put alpha ./alarm.txt")
-            .contains("data custodians")
+    assert_eq!(
+        operator.at_node(1).refusal("files put alpha ./alarm.txt"),
+        "text.custodian"
     );
     federation.write("plain.txt", "For booting");
     operator.cli("files put alpha ./plain.txt --unencrypted");
@@ -288,4 +286,25 @@ fn values_follow_their_fields_and_a_sub_site_takes_neither_them_nor_its_files_al
         .assert_prints("watched");
     operator.cli(r#"submit club.fields '{"site_id": "alpha"}'"#);
     wait_for_split(&federation, |row| texts_in(row) == 1);
+}
+
+#[test]
+fn a_device_from_a_members_club_does_not_read_what_her_other_club_has_written() {
+    let federation = start(1);
+    let (ida, operator) = (ida(&federation), federation.operator());
+    add_beta(&federation);
+    operator.cli("sites grant beta ida --role member");
+    operator.cli("messages post alpha 'Open on Monday'");
+    operator.cli(&format!("messages post beta '{SECRET}'"));
+    let lent = federation.user("lent");
+    let code = operator.json("invitations make --site alpha --for ida")["code"].take();
+    lent.cli(&format!("invitations accept {}", code.as_str().unwrap()));
+    let reads = |user: &User<'_>, site: &str, text: &str| {
+        user.rest()
+            .get(&format!("sites/{site}/messages"))
+            .body
+            .contains(text)
+    };
+    assert!(reads(&ida, "beta", SECRET) && reads(&lent, "alpha", "Open on Monday"));
+    assert!(!reads(&lent, "beta", SECRET));
 }

@@ -294,7 +294,13 @@ fn a_new_custodian_gets_the_keys_and_only_then_can_the_old_one_leave() {
 
 #[test]
 fn a_search_reveals_nothing_of_a_text_that_was_copied_into_ones_own() {
-    let federation = start();
+    // Later versions refuse the copy, but keep those that were made before.
+    let federation = Federation::start_with(&Options {
+        protocol_version: 3,
+        ..Options::default()
+    });
+    federation.add_site();
+    add_club(&federation);
     let ((dora, _), alice) = (join(&federation), federation.user("alice"));
     let message = json!({"site_id": "alpha", "member_ids": ["operator"], "text": "hospital"});
     let rest = dora.rest().with_header("idempotency-key", &"ab".repeat(16));

@@ -1,21 +1,19 @@
-//! Puts a unique marker into every text of every action, and looks for them where another operator can.
+//! Puts a unique marker into every text of every action, and looks for them as each kind of reader.
 //!
 //! The club's only data custodian is the node bravo. The other operator runs alpha, and has the
 //! federation's highest role.
 
+mod readers;
 mod search;
-
-use std::collections::BTreeSet;
-use std::time::Duration;
+mod steps;
 
 use anyhow::{Context, Result, ensure};
-use dctrl_auth::{Identity, fresh_request_id, invitation, token};
+use dctrl_auth::{Identity, fresh_request_id, token};
 use dctrl_host::{clock, settings::read_genesis};
-use dctrl_proto::action::{self, ACTIONS, Description, encoded_body};
+use dctrl_proto::action::{self, Description, encoded_body};
 use dctrl_proto::bearer::Bearer;
 use dctrl_proto::genesis::cluster_id;
-use dctrl_proto::member_key::{invitation_proof_bytes, key_proof_bytes};
-use dctrl_proto::text::{PRIVATE_FIELDS, Privacy};
+use dctrl_proto::text::Privacy;
 use dctrl_proto::v1::{ActionBody, EncryptTextsRequest, Stage as Wanted, SubmitRequest};
 use dctrl_testnet::{Client, Options, now_ms, until};
 use prost::Message;
@@ -35,8 +33,13 @@ struct Marker {
     privacy: Privacy,
 }
 
+fn marker() -> String {
+    format!("mark{}", hex::encode(&fresh_request_id()[..8]))
+}
+
 struct Club {
     stage: Stage,
+    outbox: readers::Outbox,
     cluster: [u8; 32],
     markers: Vec<Marker>,
 }
@@ -66,10 +69,7 @@ impl Club {
                     .markers
                     .iter()
                     .find(|one| is_group && one.privacy == Privacy::Group);
-                *text = same.map_or_else(
-                    || format!("mark{}", hex::encode(&fresh_request_id()[..8])),
-                    |one| one.text.clone(),
-                );
+                *text = same.map_or_else(marker, |one| one.text.clone());
                 let (text, privacy) = (text.clone(), field.privacy);
                 self.markers.push(Marker {
                     text,
@@ -132,269 +132,6 @@ impl Club {
     }
 }
 
-/// Dora joins, and the operator does what else involves texts about her. Returns their contract.
-async fn take_dora_in(club: &mut Club) -> Result<String> {
-    let (operator, dora, phone) = (club.key("operator")?, club.key("dora")?, club.key("phone")?);
-    let made = club.run("invitations make --site alpha").await?;
-    let invited = invitation::key(made["code"].as_str().context("no code")?)?;
-    let proof = hex::encode(dora.sign(&invitation_proof_bytes(
-        &club.cluster,
-        &invited.public_key(),
-        &"dora".into(),
-    )));
-    let key = hex::encode(dora.public_key());
-    club.act(
-        &invited,
-        "invitation.accept",
-        json!({"member_id": "dora", "key": key, "proof": proof}),
-    )
-    .await?;
-    let terms = json!({"kind": "Hosting", "site_id": "alpha", "member_id": "dora", "price": {"sats": 5000}, "notice_days": 30});
-    let contract = club
-        .act(&operator, "contract.propose", json!({"terms": terms}))
-        .await?;
-    let prices = json!([{"product_id": "club-mate", "price": {"sats": 1200}}]);
-    for (name, json) in [
-        (
-            "member.set",
-            json!({"member": {"id": "dora", "key": key, "roles": ["member"], "status": "Active"}}),
-        ),
-        (
-            "membership.set",
-            json!({"member_id": "dora", "site_id": "alpha", "terms": {"plan_id": "free", "groups": ["some"]}}),
-        ),
-        (
-            "membership.set_many",
-            json!({"site_id": "alpha", "memberships": [{"member_id": "fritz", "site_id": "alpha", "terms": {"plan_id": "free", "groups": ["some"]}}]}),
-        ),
-        (
-            "membership.import",
-            json!({"standing": "Active", "membership": {"member_id": "erik", "site_id": "alpha", "terms": {"plan_id": "free", "groups": ["some"]}}}),
-        ),
-        ("tab.cash", json!({"member_id": "dora", "sats": 700})),
-        (
-            "account.terms",
-            json!({"terms": {"site_id": "alpha", "currency": "EUR"}}),
-        ),
-        (
-            "account.correct",
-            json!({"site_id": "alpha", "member_id": "dora", "amount": 5}),
-        ),
-        (
-            "tab.limit",
-            json!({"member_id": "dora", "credit_limit_sats": 0}),
-        ),
-        (
-            "fob.add",
-            json!({"site_id": "alpha", "member_id": "dora", "fob_id": hex::encode(phone.fob(1).id())}),
-        ),
-        (
-            "prices.set",
-            json!({"list": {"site_id": "alpha", "id": "reduced", "class": "some", "prices": prices}}),
-        ),
-    ] {
-        club.act(&operator, name, json).await?;
-    }
-    Ok(contract)
-}
-
-/// Dora writes every kind of text that a member can. Returns her task list.
-async fn live_in_the_club(club: &mut Club, contract: &str) -> Result<String> {
-    let (dora, phone) = (club.key("dora")?, club.key("phone")?);
-    let list = club
-        .act(&dora, "list.set", json!({"member_ids": ["operator"]}))
-        .await?;
-    let task = club
-        .act(
-            &dora,
-            "promise.make",
-            json!({"list_id": list, "kind": "Chore", "fields": {"tags": [""]}}),
-        )
-        .await?;
-    club.act(
-        &dora,
-        "message.post",
-        json!({"site_id": "alpha", "member_ids": ["operator"]}),
-    )
-    .await?;
-    let messages = club.run("--key keys/dora.key messages list alpha").await?;
-    let proof = hex::encode(phone.sign(&key_proof_bytes(&club.cluster, &"dora".into())));
-    for (name, json) in [
-        (
-            "message.edit",
-            json!({"site_id": "alpha", "time_ms": messages["messages"][0]["time_ms"], "expected_version": 1}),
-        ),
-        (
-            "promise.edit",
-            json!({"list_id": list, "promise_id": task, "before": {}, "after": {"tags": [""]}}),
-        ),
-        (
-            "key.add",
-            json!({"key": {"key": hex::encode(phone.public_key())}, "proof": proof}),
-        ),
-        (
-            "tab.transfer",
-            json!({"to_member_id": "operator", "sats": 700}),
-        ),
-        (
-            "contract.decline",
-            json!({"contract_id": contract, "version": 1}),
-        ),
-    ] {
-        club.act(&dora, name, json).await?;
-    }
-    Ok(list)
-}
-
-/// The books have to keep their texts when a member is erased.
-async fn keep_the_books(club: &mut Club) -> Result<()> {
-    let file = json!({"digest": "07".repeat(32), "bytes": 1, "node": "bravo"});
-    let (site, day) = ("alpha", "2026-01-04");
-    let line = json!({"id": "l1", "account_id": "main", "booked_on": day, "amount": 5});
-    for (signer, name, json) in [
-        (
-            "operator",
-            "books.add",
-            json!({"site_id": site, "lines": [line]}),
-        ),
-        (
-            "operator",
-            "books.attach",
-            json!({"site_id": site, "booked_on": day, "line_id": "l1", "attachment": file}),
-        ),
-        ("operator", "membership.note", json!({"member_id": "dora"})),
-        (
-            "dora",
-            "expense.submit",
-            json!({"site_id": site, "amount": 5, "spent_on": day, "attachment": file}),
-        ),
-    ] {
-        club.act(&club.key(signer)?, name, json).await?;
-    }
-    Ok(())
-}
-
-/// The node that handles the club's card payments reports a card and a payment.
-async fn take_a_card(club: &mut Club) -> Result<()> {
-    let node = Identity::load(&club.stage.dir().join("node-2/node.key"))?;
-    let (site, account) = ("alpha", "acct_1");
-    let settings = json!({"site_id": site, "account_id": account, "node": "bravo"});
-    club.act(&club.key("operator")?, "card.set", settings)
-        .await?;
-    let card = json!({"site_id": site, "account_id": account, "member_id": "dora",
-        "card": {"id": "pm_1", "customer_id": "cus_1"}, "checkout_id": "cs_1"});
-    club.act(&node, "card.save", card).await?;
-    let payment = json!({"site_id": site, "account_id": account, "line": {"amount": 5, "references": ["txn_1"]}});
-    club.act(&node, "card.book", payment).await.map(drop)
-}
-
-async fn report_a_fault(club: &mut Club) -> Result<()> {
-    let (operator, dora) = (club.key("operator")?, club.key("dora")?);
-    let rules = json!({"name": "Lathe", "offline_hours": 1});
-    club.act(
-        &operator,
-        "workshop.set",
-        json!({"site_id": "alpha", "is_on": true}),
-    )
-    .await?;
-    let id = club
-        .act(
-            &operator,
-            "tool.set",
-            json!({"site_id": "alpha", "rules": rules}),
-        )
-        .await?;
-    club.act(&dora, "tool.lock", json!({"tool_id": id}))
-        .await
-        .map(drop)
-}
-
-/// The data custodian records a stranger's application.
-async fn apply_as_a_stranger(club: &mut Club) -> Result<()> {
-    let custodian = Identity::load(&club.stage.dir().join("node-2/node.key"))?;
-    let key = &club.run("club show alpha").await?["keepers"][0]["key"];
-    let wrap = json!({"node": "bravo", "key": key, "wrapped": "07".repeat(80)});
-    let details = json!({"sealed": "5ea1ed", "wraps": [wrap]});
-    let request =
-        json!({"member_id": "nina", "site_id": "alpha", "plan_id": "free", "details": details});
-    club.act(&custodian, "membership.request", request)
-        .await
-        .map(drop)
-}
-
-/// The operator gives Dora's group opening hours, and writes to it. With that, every private field
-/// has had a marker.
-async fn write_to_the_group(club: &mut Club) -> Result<()> {
-    let operator = club.key("operator")?;
-    club.key("front")?;
-    club.run("machines set front --site alpha --public-key keys/front.key")
-        .await?;
-    club.run("doors set front").await?;
-    let hours = json!({"group": "some", "days": ["mon"], "from": "08:00", "until": "22:00"});
-    club.act(
-        &operator,
-        "door.hours",
-        json!({"machine_id": "front", "hours": hours}),
-    )
-    .await?;
-    let wiki =
-        json!({"name": "Wiki", "redirect_urls": ["https://wiki.example/"], "groups": ["some"]});
-    let wiki = json!({"site_id": "alpha", "settings": wiki, "secret_digest": "00".repeat(32)});
-    club.act(&operator, "sso.app", wiki).await?;
-    let file = json!({"site_id": "alpha", "name": "rules.txt", "digest": "00".repeat(32), "bytes": 1, "node": "bravo"});
-    club.act(&operator, "file.put", file).await?;
-    for name in ["mail.news", "message.post"] {
-        club.act(
-            &operator,
-            name,
-            json!({"site_id": "alpha", "group": "some"}),
-        )
-        .await?;
-    }
-    let done: BTreeSet<_> = club
-        .markers
-        .iter()
-        .flat_map(|one| [(one.action, ""), one.field])
-        .collect();
-    let actions = ACTIONS
-        .iter()
-        .filter(|one| one.has_personal_texts)
-        .map(|one| (one.name, ""));
-    let missing: Vec<_> = actions
-        .chain(PRIVATE_FIELDS.iter().copied())
-        .filter(|one| !done.contains(one))
-        .collect();
-    // Only custodians sign these three, with texts that they have made themselves. The text of a
-    // `MemberEvent` is that of `membership.note`, and a `SiteFile` has the key of `file.put`.
-    let of_custodians = ["file.encrypt", "person.split", "text.encrypt"];
-    let records = [
-        "ClubRecord",
-        "EncryptedText",
-        "FileEncrypt",
-        "MemberEvent",
-        "SiteFile",
-    ];
-    ensure!(
-        (missing.iter()).all(|(name, _)| of_custodians.contains(name) || records.contains(name)),
-        "not tried: {missing:?}"
-    );
-    Ok(())
-}
-
-/// Each action's example, with a marker in every text. Most of them are refused, and that must
-/// not give a text away either.
-async fn try_all_examples(club: &mut Club) -> Result<()> {
-    let operator = club.key("operator")?;
-    for action in ACTIONS {
-        let before = club.markers.len();
-        let payload = club.mark(action, &action.example.replace("cellar", "alpha"), true)?;
-        if club.markers.len() > before {
-            drop(club.submit(&operator, action, payload).await);
-        }
-    }
-    Ok(())
-}
-
 async fn found_club() -> Result<(Club, [dctrl_testnet::socket::Listeners; 2])> {
     let mut stage = Stage::init(Options {
         nodes: 2,
@@ -402,10 +139,12 @@ async fn found_club() -> Result<(Club, [dctrl_testnet::socket::Listeners; 2])> {
     })
     .await?;
     let listeners = [stage.with_frames(OUTSIDER)?, stage.with_frames(CUSTODIAN)?];
+    let outbox = readers::Outbox::start(&stage)?;
     stage.start().await?;
     let cluster = cluster_id(&read_genesis(&stage.dir().join("genesis.json"))?);
     let club = Club {
         stage,
+        outbox,
         cluster,
         markers: Vec::new(),
     };
@@ -425,22 +164,30 @@ async fn found_club() -> Result<(Club, [dctrl_testnet::socket::Listeners; 2])> {
             .then_some(()))
     })
     .await?;
+    readers::bring_in(&club).await?;
     Ok((club, listeners))
 }
 
 #[tokio::test]
 #[ignore = "starts processes; run by cargo xtask test"]
-async fn another_operator_finds_only_public_texts_and_nobody_finds_erased_ones() -> Result<()> {
+async fn each_text_is_found_by_exactly_those_readers_whom_the_manual_names() -> Result<()> {
     let (mut club, [outsider, custodian]) = found_club().await?;
-    let contract = take_dora_in(&mut club).await?;
-    let list = live_in_the_club(&mut club, &contract).await?;
+    let contract = steps::take_dora_in(&mut club).await?;
+    let list = steps::live_in_the_club(&mut club, &contract).await?;
     let of_the_club = club.markers.len();
-    keep_the_books(&mut club).await?;
-    take_a_card(&mut club).await?;
-    report_a_fault(&mut club).await?;
-    apply_as_a_stranger(&mut club).await?;
-    write_to_the_group(&mut club).await?;
-    try_all_examples(&mut club).await?;
+    steps::fill_in_details(&mut club).await?;
+    steps::keep_the_books(&mut club).await?;
+    steps::take_a_card(&mut club).await?;
+    steps::report_a_fault(&mut club).await?;
+    steps::write_to_the_group(&mut club).await?;
+    // The markers after these are not about Dora, or not from her.
+    let about_dora = club.markers.len();
+    let to_group = json!({"site_id": "alpha", "group": "some"});
+    club.act(&club.key("operator")?, "message.post", to_group)
+        .await?;
+    steps::apply_as_a_stranger(&mut club).await?;
+    steps::require_all_marked(&club)?;
+    steps::try_all_examples(&mut club).await?;
     let found = |all: &[u8], markers: &[Marker], is_meant: fn(&Marker) -> bool| -> Vec<String> {
         let meant = markers
             .iter()
@@ -461,6 +208,11 @@ async fn another_operator_finds_only_public_texts_and_nobody_finds_erased_ones()
         // Even the custodian stores nothing in clear.
         ("custodian's files", search::files(&club, CUSTODIAN)?),
     ];
+    let metrics = club.outbox.metrics()?;
+    ensure!(
+        found(&metrics, &club.markers, is_private).is_empty(),
+        "in the metrics"
+    );
     for (place, all) in &places {
         let leaked = found(all, &club.markers, is_private);
         ensure!(leaked.is_empty(), "in the {place}: {leaked:?}");
@@ -485,9 +237,14 @@ async fn another_operator_finds_only_public_texts_and_nobody_finds_erased_ones()
         readable.len() == doras.iter().filter(|one| is_doras(one)).count(),
         "only {readable:?}"
     );
-    club.run("members end dora --ban").await?;
-    club.run("members erase dora").await?;
-    tokio::time::sleep(Duration::from_secs(1)).await;
+    let reading = readers::Reading {
+        club: &club,
+        markers: &club.markers[..about_dora],
+        custodian: &custodian,
+        ciphertexts: &collected,
+        list: &list,
+    };
+    reading.through_all_changes().await?;
     for (node, listeners) in [(OUTSIDER, &outsider), (CUSTODIAN, &custodian)] {
         let all = [
             search::answers(&club, node, listeners, &list).await?,

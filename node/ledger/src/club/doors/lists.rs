@@ -63,8 +63,13 @@ fn all_fobs(state: &dyn StateRead) -> Vec<Vec<u8>> {
 }
 
 /// A fob's list entry, in the format that [`DoorList`] describes.
-fn entry(state: &dyn StateRead, version: u32, at: &Entrance, fob_id: &[u8]) -> Option<Vec<u8>> {
-    if life_ms(&at.door, version) == 0 {
+fn entry(
+    state: &dyn StateRead,
+    protocol_version: u32,
+    at: &Entrance,
+    fob_id: &[u8],
+) -> Option<Vec<u8>> {
+    if life_ms(&at.door, protocol_version) == 0 {
         return None;
     }
     Some(match at.for_fob(state, fob_id).ok()? {
@@ -358,14 +363,17 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
 
 /// Checks that each list has exactly the fobs that may enter.
 pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
-    let version = tables::meta(state).rules;
-    if !reviews::are_done(state) || sealed_log::are_lists_migrating(state, version) {
+    let protocol_version = tables::meta(state).rules;
+    if !reviews::are_done(state) || sealed_log::are_lists_migrating(state, protocol_version) {
         return;
     }
     for at in doors::all(state) {
-        let right = all_fobs(state)
-            .into_iter()
-            .filter_map(|id| Some((pass(&at.door, &id), entry(state, version, &at, &id)?)));
+        let right = all_fobs(state).into_iter().filter_map(|id| {
+            Some((
+                pass(&at.door, &id),
+                entry(state, protocol_version, &at, &id)?,
+            ))
+        });
         let is_right = right.eq(tables::walk(state, &pass(&at.door, &[])));
         found.expect(is_right, || {
             format!("The list of door {} is wrong.", at.machine.id)

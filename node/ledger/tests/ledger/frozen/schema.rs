@@ -73,7 +73,9 @@ fn a_released_action_keeps_the_options_that_the_ledger_obeys() {
             open_to.insert(at, "EverydayKey".to_owned());
         }
         let open_to = open_to.join(", ");
-        let privacy = (one.is_trace, one.has_personal_texts);
+        // Its only personal text is in a field that the released version does not know.
+        let has_personal_texts = one.has_personal_texts && one.name != "file.put";
+        let privacy = (one.is_trace, has_personal_texts);
         let tags = [Tag::NeedsWallet, Tag::AtMachine].map(|it| one.tags.contains(&it));
         format!("{} [{open_to}] {tags:?} {privacy:?}", one.name)
     });

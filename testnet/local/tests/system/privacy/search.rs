@@ -1,11 +1,13 @@
 //! Collects all that can be had from a node.
 
 use std::collections::BTreeSet;
-use std::{fs, path::Path, process::Command};
+use std::{fs, io::Read, path::Path, process::Command};
 
 use anyhow::{Result, ensure};
 use dctrl_proto::text;
 use dctrl_testnet::socket::{Kind, Listeners};
+use dctrl_testnet::web;
+use regex_lite::Regex;
 use serde_json::{Value, json};
 
 use super::Club;
@@ -70,6 +72,17 @@ pub(super) async fn answers(
         .status()
         .await?
         .final_height;
+    let mut questions = questions(list)?;
+    questions.extend((1..=height).map(|height| ("GetBlock", json!({"height": height}))));
+    Ok([
+        events.into_bytes(),
+        ask(club, listeners, &READERS, &questions)?,
+    ]
+    .concat())
+}
+
+/// One question for each method, and more about Dora.
+pub(super) fn questions(list: &str) -> Result<Vec<(&'static str, Value)>> {
     let mut questions = vec![
         ("GetFacts", json!({})),
         (
@@ -92,16 +105,20 @@ pub(super) async fn answers(
         ("ListFobs", json!({"member_id": "dora"})),
         ("Search", json!({"query": "mark"})),
     ];
-    questions.extend((1..=height).map(|height| ("GetBlock", json!({"height": height}))));
     for (method, request, _) in QUERIES.iter().filter(|(method, ..)| *method != "Follow") {
         questions.push((method, serde_json::from_str(request)?));
     }
-    Ok([events.into_bytes(), ask(club, listeners, &questions)?].concat())
+    Ok(questions)
 }
 
-fn ask(club: &Club, listeners: &Listeners, questions: &[(&str, Value)]) -> Result<Vec<u8>> {
+pub(super) fn ask(
+    club: &Club,
+    listeners: &Listeners,
+    readers: &[&str],
+    questions: &[(&str, Value)],
+) -> Result<Vec<u8>> {
     let mut all = String::new();
-    for reader in READERS {
+    for reader in readers {
         let (mut line, token) = (Line::open(listeners, Kind::Binary)?, club.token(reader)?);
         for (method, request) in questions {
             all += &format!(
@@ -125,9 +142,48 @@ pub(super) fn ciphertexts(all: &[u8]) -> Vec<String> {
 
 /// What a node makes of encrypted texts.
 pub(super) fn decrypted(club: &Club, listeners: &Listeners, texts: &[String]) -> Result<Vec<u8>> {
-    let questions: Vec<_> = texts
-        .chunks(20)
-        .map(|some| ("DecryptTexts", json!({"texts": some})))
-        .collect();
-    ask(club, listeners, &questions)
+    ask(club, listeners, &READERS, &to_decrypt(texts))
+}
+
+pub(super) fn to_decrypt(texts: &[String]) -> Vec<(&'static str, Value)> {
+    let question = |some| ("DecryptTexts", json!({"texts": some}));
+    texts.chunks(20).map(question).collect()
+}
+
+/// The pages that a reader gets to by following links.
+pub(super) fn pages(club: &Club, node: u16, reader: &str) -> Result<Vec<u8>> {
+    const PAGES_MAX: usize = 150;
+    let (link, bearer) = (
+        Regex::new(r##"href="/((?:me|desk)[^"#]*)""##)?,
+        format!("Bearer {}", club.token(reader)?),
+    );
+    let starts = [
+        "me",
+        "me/data",
+        "me/data?member=dora",
+        "desk",
+        "desk/members/dora?site=alpha",
+        "desk/members/dora?site=beta",
+    ];
+    let (mut paths, mut all, mut next) = (starts.map(str::to_owned).to_vec(), String::new(), 0);
+    while let Some(path) = paths.get(next).filter(|_| next < PAGES_MAX) {
+        let url = format!("{}{path}", club.stage.pages_url(node));
+        let (_, mut body) = web::stream("GET", &url, &[("authorization", &bearer)], "")?;
+        let mut bytes = Vec::new();
+        body.read_to_end(&mut bytes)?;
+        let page = String::from_utf8_lossy(&bytes);
+        for found in link.captures_iter(&page) {
+            let path = found[1].replace("&amp;", "&");
+            // Links to other days and months have no end.
+            let stem = |it: &str| it.split('?').next().map(str::to_owned);
+            if !paths.contains(&path)
+                && paths.iter().filter(|it| stem(it) == stem(&path)).count() < 3
+            {
+                paths.push(path);
+            }
+        }
+        (all, next) = (all + &page, next + 1);
+    }
+    ensure!(next > starts.len(), "{reader} is shown no pages");
+    Ok(all.into_bytes())
 }
