@@ -66,8 +66,12 @@ impl Decryptor<'_> {
             0 => ENTRIES_MAX,
             limit => ENTRIES_MAX.min(limit as usize),
         };
-        all.extend(self.door_entries(Some(machine_id), limit));
-        all.sort_by_key(|it| Reverse(it.time_ms));
+        let sealed = self.door_entries(Some(machine_id), limit);
+        // Alone, the others keep the order in which they were reported.
+        if !sealed.is_empty() {
+            all.extend(sealed);
+            all.sort_by_key(|it| Reverse(it.time_ms));
+        }
         all.truncate(limit);
     }
 

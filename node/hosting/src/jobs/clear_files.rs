@@ -5,6 +5,7 @@ use std::time::Instant;
 
 use dctrl_api::NodeClient;
 use dctrl_auth::file_key::FileKey;
+use dctrl_host::clock::now_ms;
 use dctrl_ledger::query;
 use dctrl_proto::v1::{FileEncrypt, Refusal, SiteFile};
 
@@ -20,7 +21,7 @@ pub(super) async fn encrypt(
     let mut result = Ok(());
     if client.service.gateway().keyring().is_some() {
         for file in client.read(query::clear_files).await {
-            if Instant::now() < until {
+            if Instant::now() < until && file.clear_until_ms <= now_ms() {
                 result = result.and(encrypt_one(client, hosting, file).await);
             }
         }

@@ -83,7 +83,7 @@ pub(super) async fn card(
         .map(|club| club.keepers.as_slice())
         .unwrap_or_default();
     let content = html! {
-        @if may_change { (requests(admin)) }
+        @if may_change { (requests(admin, people)) }
         @for view in &list.proposals { (proposal(view, &roster, may_change.then_some(status.node_index))) }
         div class="list" {
             @for node in roster.all() {
@@ -210,9 +210,11 @@ fn changes(roster: &NodeRoster, node: &RosterNode, status: &Status) -> Markup {
     }
 }
 
-fn requests(admin: &Admin) -> Markup {
+fn requests(admin: &Admin, people: &People) -> Markup {
     html! { @for request in admin.site().server.join_requests() {
-        @let (code, name) = (request.code(), names::from_id(&request.operator.member_id));
+        @let (code, id) = (request.code(), &request.operator.member_id);
+        @let is_known = people.all().any(|one| one.id == *id);
+        @let name = if is_known { people.names.of(id).to_string() } else { names::from_id(id) };
         @let explanation = html! {
             p { (t!("servers-ask-for-code-that", name = name)) }
             code class="code" { (code) }

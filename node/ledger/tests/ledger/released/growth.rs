@@ -314,7 +314,8 @@ fn no_action_and_no_deadline_reads_more_next_to_a_larger_club() {
     let (mut compared, grown) = compare(&ChangeSet::new(), SAMPLES, |_| false);
     compared.extend(inventory::iter::<Samples>().flat_map(compare_samples));
     assert!(grown.is_empty(), "{grown:#?}");
-    let actions = ACTIONS.iter().map(|action| action.name);
+    // The newest version refuses that one.
+    let actions = (ACTIONS.iter().map(|action| action.name)).filter(|name| *name != "door.knock");
     let recorded = DEADLINES.iter().map(|(table, _)| *table);
     let recorded = recorded.filter(|table| !RETIRED.contains(table) && !AT_ONCE.contains(table));
     let all = actions.chain(recorded);

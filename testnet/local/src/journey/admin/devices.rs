@@ -17,6 +17,8 @@ use crate::{
     wait::until,
 };
 
+/// A door has its new list within this time.
+const NEW_LIST: std::time::Duration = std::time::Duration::from_secs(5);
 const FOB: &str = "0012345678";
 /// Unknown fobs that are tried, so that the log gets long.
 const STRANGERS: usize = 10;
@@ -176,8 +178,9 @@ pub(super) async fn door(federation: &Federation, board: &Browser<'_>) -> Result
         )
         .await?;
     board.shows("Gave the fob to Carla Weiß.").await?;
+    tokio::time::sleep(NEW_LIST).await;
+    reader.tap(FOB).await?;
     until(LIMIT, "the door to open", async || {
-        reader.tap(FOB).await?;
         Ok(trace.pulses()?.first().map(drop))
     })
     .await?;
@@ -187,8 +190,7 @@ pub(super) async fn door(federation: &Federation, board: &Browser<'_>) -> Result
     board.press_near("Works", "Block").await?;
     board.press("Block").await?;
     board.shows("Blocked the fob.").await?;
-    // The door has its new list within this time.
-    tokio::time::sleep(std::time::Duration::from_secs(5)).await;
+    tokio::time::sleep(NEW_LIST).await;
     reader.tap(FOB).await?;
     board.press("Doors").await?;
     board.shows("Access log").await?;

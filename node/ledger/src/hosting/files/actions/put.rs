@@ -1,6 +1,7 @@
 //! `file.put`: a name for bytes.
 
 use dctrl_proto::action::Payload;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{FilePut, Refusal, ShownTo, SiteFile};
 
 use crate::StateRead;
@@ -11,8 +12,10 @@ use crate::core::refuse::{ensure, invalid};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
 use crate::hosting::files;
-use crate::identity::nodes;
 use crate::identity::sites::rights;
+use crate::identity::{club_records, nodes};
+
+const CLEAR_MS: u64 = 10 * 60_000;
 
 impl Action for FilePut {
     type Plan = ();
@@ -58,7 +61,11 @@ impl Action for FilePut {
             stays_unencrypted,
         } = self;
         let put_by = caller.signing_member().id.clone();
+        let waits = scope.has(Change::DataStaysWithClub)
+            && key.is_empty()
+            && club_records::nearest(scope, &site_id).is_some();
         let file = SiteFile {
+            clear_until_ms: if waits { scope.time_ms() + CLEAR_MS } else { 0 },
             site_id,
             name: name.clone(),
             digest,
