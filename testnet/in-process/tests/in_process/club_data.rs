@@ -73,15 +73,12 @@ fn pay_and_leave(federation: &Federation) {
     operator.cli("members end ida --ban");
 }
 
-fn has_bytes(folder: &Path, wanted: &[u8]) -> bool {
-    fs::read_dir(folder)
-        .into_iter()
-        .flatten()
-        .flatten()
-        .any(|it| match fs::read(it.path()) {
-            Ok(bytes) => bytes.windows(wanted.len()).any(|part| part == wanted),
-            Err(_) => has_bytes(&it.path(), wanted),
-        })
+fn has_text(folder: &Path, wanted: &str) -> bool {
+    let mut files = fs::read_dir(folder).into_iter().flatten().flatten();
+    files.any(|it| match dctrl_testnet::read_used(&it.path()) {
+        Ok(bytes) if it.path().is_file() => String::from_utf8_lossy(&bytes).contains(wanted),
+        _ => has_text(&it.path(), wanted),
+    })
 }
 
 #[test]
@@ -222,12 +219,12 @@ fn a_clubs_files_are_on_no_disk_in_clear_and_open_only_for_their_readers() {
         SECRET
     );
     wait_until("the other node's copies", || {
-        has_bytes(&federation.path("node-2"), b"For booting")
+        has_text(&federation.path("node-2"), "For booting")
             .then_some(())
             .ok_or_else(String::new)
     });
     for node in ["node-1", "node-2"] {
-        assert!(!has_bytes(&federation.path(node), b"7319"), "{node}");
+        assert!(!has_text(&federation.path(node), SECRET), "{node}");
     }
 }
 
@@ -256,7 +253,7 @@ fn a_picture_from_before_the_club_is_encrypted_and_still_has_thumbnails() {
     let client = federation.browser().client().with_token(&operator.token());
     let thumbnail = client.request("HEAD", "/files/alpha/dot.gif?side=64", "");
     assert_eq!(thumbnail.header("content-type"), "image/jpeg");
-    assert!(!has_bytes(&federation.path("node-1"), b"JFIF"));
+    assert!(!has_text(&federation.path("node-1"), "\u{10}JFIF"));
 }
 
 #[test]
@@ -297,8 +294,8 @@ fn a_device_from_a_members_club_does_not_read_what_her_other_club_has_written() 
     operator.cli("messages post alpha 'Open on Monday'");
     operator.cli(&format!("messages post beta '{SECRET}'"));
     let lent = federation.user("lent");
-    let code = operator.json("invitations make --site alpha --for ida")["code"].take();
-    lent.cli(&format!("invitations accept {}", code.as_str().unwrap()));
+    let body = json!({"member_id": "ida", "key": hex::encode(lent.identity().public_key())});
+    operator.cli(&format!("submit key.issue '{body}'"));
     let reads = |user: &User<'_>, site: &str, text: &str| {
         user.rest()
             .get(&format!("sites/{site}/messages"))

@@ -69,6 +69,12 @@ impl Outbox {
             }
         });
         let metrics = std::net::TcpListener::bind("127.0.0.1:0")?.local_addr()?;
+        let file = stage.node_dir(CUSTODIAN.into()).join("node.toml");
+        let web = format!("[web]\nurl = '{}'", stage.pages_url(CUSTODIAN));
+        std::fs::write(
+            &file,
+            std::fs::read_to_string(&file)?.replace("[web]", &web),
+        )?;
         stage.add_settings(
             CUSTODIAN,
             &format!(

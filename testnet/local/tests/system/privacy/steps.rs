@@ -260,7 +260,8 @@ pub(super) fn require_all_marked(club: &Club) -> Result<()> {
 /// not give a text away either.
 pub(super) async fn try_all_examples(club: &mut Club) -> Result<()> {
     let operator = club.key("operator")?;
-    for action in ACTIONS {
+    // The example of that one would remove the fields that have markers.
+    for action in ACTIONS.iter().filter(|it| it.name != "club.fields") {
         let before = club.markers.len();
         let payload = club.mark(action, &action.example.replace("cellar", "alpha"), true)?;
         if club.markers.len() > before {
