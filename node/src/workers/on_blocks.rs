@@ -18,6 +18,7 @@ use dctrl_workers::{
     clear_texts::ClearTextWorker,
     club_records::ClubRecordWorker,
     custody::CustodyWorker,
+    door_entries::DoorEntryWorker,
     doubts::DoubtWorker,
     email::{Links, OutboxSender},
     indexes::IndexWorker,
@@ -94,8 +95,13 @@ impl Starter<'_> {
             sites,
             config.pages_url(),
         );
+        let file = config.log.dir.join("door-entries");
+        let saved = std::fs::read(&file).unwrap_or_default();
+        let save = Box::new(move |bytes: &[u8]| dctrl_settings::home::write(&file, bytes));
+        let entries = DoorEntryWorker::new(self.client(), &saved, save);
         let mut all = vec![
             self.start("custody", custody)?,
+            self.start("door-entries", entries)?,
             self.start("clear-texts", ClearTextWorker::new(self.client()))?,
             self.start(
                 "club-records",

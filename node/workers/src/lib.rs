@@ -12,6 +12,7 @@ pub mod clear_texts;
 pub mod club_records;
 pub mod custody;
 pub mod deadlines;
+pub mod door_entries;
 pub mod doubts;
 pub mod email;
 pub mod event_logger;

@@ -239,7 +239,8 @@ fn options(name: Name) -> Options {
     Options {
         nodes: match name {
             // They never involve a second node, and most clubs have none.
-            Chores | Door | Fridge | Join | Mdb | Restock | SecondYear | SignIn | Treasurer => 1,
+            Chores | Fridge | Join | Mdb | Restock | SecondYear | SignIn | Treasurer => 1,
+            Door => 2,
             Name::Card | Name::SingleSignOn | Workshop => 1,
             _ => 4,
         },

@@ -32,8 +32,9 @@ impl Decryptor<'_> {
     fn door_entries(&self, machine_id: Option<&MachineId>, enough: usize) -> Vec<Passage> {
         let (state, now_ms) = (self.state, now_ms());
         // If this node lacks the key, the answer says that a custodian has more.
-        if let Some(id) = machine_id.and_then(|id| query::log_key_id(state, id)) {
-            self.key(&id);
+        let door = machine_id.and_then(|id| query::machine(state, id).ok());
+        if let Some(it) = door.and_then(|it| query::log_key(state, &it.site)) {
+            self.key(&it.key_id);
         }
         let readable = |site_id: &SiteId, club_id: Option<&SiteId>, mut entries: Vec<Passage>| {
             if !entries.is_empty() {

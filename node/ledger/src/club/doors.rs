@@ -13,6 +13,7 @@ pub(super) mod lists;
 mod retention;
 mod reviews;
 pub(crate) mod sealed_log;
+pub(crate) mod shown;
 
 use dctrl_proto::door::Times;
 use dctrl_proto::site::is_admin_role;

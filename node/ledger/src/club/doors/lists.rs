@@ -127,7 +127,7 @@ pub(super) fn sign(scope: &mut Scope<'_>, mut door: Door) {
     };
     if scope.has(Change::DoorsDecideAlone) {
         let machine = machine_records::find(scope, &door.machine_id).unwrap_or_default();
-        list.log_key = sealed_log::key_at(scope, &machine.site);
+        list.log_key = sealed_log::log_key(scope, &machine.site);
     }
     if !door.hours.is_empty() {
         let machine = tables::must(machine_records::find(scope, &door.machine_id));

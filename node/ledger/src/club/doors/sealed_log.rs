@@ -1,26 +1,24 @@
 //! The access log of a club's doors, which only its data custodians can read.
 //!
 //! A door reports a batch at fixed times, so the ledger does not show when anybody came. Until then,
-//! the custodians have the entries in memory, as the door has shown them.
+//! the custodians have the entries as the door has [shown](super::shown) them.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use dctrl_proto::door::SEALED_LOG_BYTES_MAX;
 use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
-    Club, Door, DoorEntries, LogBatch, LogKey, Machine, MachineId, Passage, Refusal, SealedLog,
-    SiteId, TextKeyKind, Verdict,
+    Club, Door, LogBatch, LogKey, Machine, MachineId, Passage, SealedLog, SiteId, TextKeyKind,
+    Verdict,
 };
 
-use super::access_log::{self, ENTRIES_MAX};
-use super::{lists, reviews};
+use super::{access_log, lists, reviews, shown};
 use crate::StateRead;
 use crate::club::{doors, fobs};
 use crate::core::deadlines::Queue;
 use crate::core::feature::Feature;
 use crate::core::migration::Migration;
-use crate::core::money::{DAY_MS, HOUR_MS};
-use crate::core::refuse::{denied, ensure};
+use crate::core::money::HOUR_MS;
 use crate::core::ring::Ring;
 use crate::core::scope::Scope;
 use crate::core::{clock, tables};
@@ -143,7 +141,8 @@ fn conclude(scope: &mut Scope<'_>) {
 }
 
 /// For whom a door at this site encrypts.
-pub(super) fn key_at(state: &dyn StateRead, site_id: &SiteId) -> Option<LogKey> {
+#[must_use]
+pub fn log_key(state: &dyn StateRead, site_id: &SiteId) -> Option<LogKey> {
     let club_id = club_id(state, site_id)?;
     let (choice, key) = log_keys::current(state, &club_id)?;
     let roster = nodes::query::roster(state);
@@ -160,13 +159,6 @@ pub(super) fn key_at(state: &dyn StateRead, site_id: &SiteId) -> Option<LogKey> 
         public_key: key.public_key,
         custodians: named.map(|it| it.curve_key.clone()).collect(),
     })
-}
-
-/// The id of the key for which a door encrypts now.
-#[must_use]
-pub fn log_key_id(state: &dyn StateRead, machine_id: &MachineId) -> Option<String> {
-    let site_id = doors::entrance(state, machine_id).ok()?.machine.site;
-    Some(key_at(state, &site_id)?.key_id)
 }
 
 /// The doors of the clubs at or above these sites.
@@ -195,91 +187,23 @@ pub fn next_log_keys(state: &dyn StateRead, node: &str) -> Vec<(u64, KeyChoice)>
     clubs.iter().filter_map(next).collect()
 }
 
-/// The batches of one machine, the newest first, or else those of all machines.
+/// The batches of one machine, the newest first, or else those of all machines. Those that this node
+/// has saved for itself come before the ledger's.
 #[must_use]
 pub fn log_batches(state: &dyn StateRead, machine_id: Option<&MachineId>) -> Vec<LogBatch> {
+    let mut all = shown::saved_batches(state);
+    all.retain(|it| machine_id.is_none_or(|id| it.machine_id == *id));
     match machine_id {
-        Some(id) => BATCHES.newest(state, id, usize::MAX),
-        None => tables::rows(state, BATCHES.table).collect(),
+        Some(id) => all.extend(BATCHES.newest(state, id, usize::MAX)),
+        None => all.extend(tables::rows::<LogBatch>(state, BATCHES.table)),
     }
+    all
 }
 
-/// By door and time: what doors have shown to this node, with the site at which they stood.
-#[derive(Default)]
-struct Shown(BTreeMap<MachineId, BTreeMap<u64, (SiteId, Passage)>>);
-
-/// Keeps what a door shows to this node, and explains it.
-///
-/// # Errors
-/// If the holder of `curve_key` is not that door.
-pub fn note_door_entries(
-    state: &dyn StateRead,
-    now_ms: u64,
-    curve_key: &[u8; 32],
-    mut said: DoorEntries,
-) -> Result<DoorEntries, Refusal> {
-    let at = doors::entrance(state, &said.machine_id).ok();
-    let at = at.filter(|at| at.machine.curve_key == curve_key);
-    let is_plain = |it: &Passage| it.fob_id.len() == 32 && it.member_id.len() <= 32;
-    let refusal = || denied(reason!("door.entries"));
-    ensure(
-        said.passages.len() <= ENTRIES_MAX && said.passages.iter().all(is_plain),
-        refusal,
-    )?;
-    let (at, mut kept) = (at.ok_or_else(refusal)?, BTreeMap::new());
-    said.public_ms.clear();
-    for it in &mut said.passages {
-        let fob = fobs::find(state, &it.fob_id).ok();
-        if it.member_id.is_empty() {
-            access_log::explain(state, &at, fob.as_ref(), it);
-        }
-        let was_new = it.offline;
-        it.offline &= access_log::is_late(it, now_ms);
-        let is_free = fob.is_none_or(|fob| fob.revoked && !fob.origin.is_empty());
-        if is_free && was_new && !it.offline && it.verdict() != Verdict::Open {
-            said.public_ms.push(it.time_ms);
-        } else {
-            let machine_id = said.machine_id.clone();
-            kept.insert(
-                it.time_ms,
-                (
-                    at.machine.site.clone(),
-                    Passage {
-                        machine_id,
-                        ..it.clone()
-                    },
-                ),
-            );
-        }
-    }
-    if let Some((cache, _)) = state.cache() {
-        cache.with(|shown: &mut Shown| {
-            let own = shown.0.entry(at.machine.id).or_default();
-            // The first explanation is the nearest to what happened.
-            kept.append(own);
-            kept.retain(|time_ms, _| time_ms.saturating_add(DAY_MS) > now_ms);
-            *own = kept.into_iter().rev().take(ENTRIES_MAX).collect();
-        });
-    }
-    Ok(said)
-}
-
-/// What one door, or every door, has shown to this node lately, each with its site.
-#[must_use]
-pub fn shown_entries(
-    state: &dyn StateRead,
-    machine_id: Option<&MachineId>,
-) -> Vec<(SiteId, Passage)> {
-    let Some((cache, _)) = state.cache() else {
-        return Vec::new();
-    };
-    cache.with(|shown: &mut Shown| {
-        let doors = shown
-            .0
-            .iter()
-            .filter(|(id, _)| machine_id.is_none_or(|it| it == *id));
-        doors.flat_map(|(_, own)| own.values().cloned()).collect()
-    })
+/// When a door's last batch was recorded.
+pub(super) fn last_batch_ms(state: &dyn StateRead, machine_id: &MachineId) -> u64 {
+    let last = BATCHES.newest::<LogBatch>(state, machine_id, 1).pop();
+    last.unwrap_or_default().time_ms
 }
 
 /// Prepares entries of one site for showing. Those that have expired go, and so do an erased member's.

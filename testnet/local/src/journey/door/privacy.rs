@@ -47,14 +47,16 @@ pub(super) async fn go(federation: &mut Federation, front: &mut Front) -> Result
     let mut working = fobs.fobs.iter().filter(|it| !it.revoked);
     ensure!(working.all(|it| it.last.is_some()), "{fobs:?}");
 
-    federation.kill_node(0);
     front.make_batch_due()?;
     until(LIMIT, "the door's batch", async || {
-        let text =
-            std::fs::read_to_string(federation.machine_dir("front").join("journal/door-log"))?;
-        Ok((!text.contains("fob_id")).then_some(()))
+        let file = federation.machine_dir("front").join("journal/door-log");
+        let is_sealed = !std::fs::read_to_string(file)?.contains("fob_id");
+        Ok((is_sealed && reports(federation).await? > before).then_some(()))
     })
     .await?;
+    // The custodian forgets what the door has shown to it, so only the batch is left.
+    federation.kill_node(0);
+    std::fs::remove_file(federation.node_dir(0).join("log/door-entries"))?;
     federation.start_node(0)?;
     shows(federation, 2).await?;
     ensure!(
