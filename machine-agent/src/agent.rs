@@ -5,6 +5,7 @@
 //! the lines are put to rest and the process leaves, because a restart is the only
 //! way to know what the disk holds.
 
+mod access_log;
 mod broker;
 mod cashier;
 mod entrance;
@@ -13,6 +14,7 @@ mod event;
 mod evidence;
 mod input_devices;
 mod machine_keys;
+mod phones;
 mod seller;
 mod start;
 mod tools;
@@ -80,6 +82,8 @@ pub struct Agent {
     telemetry: Option<Telemetry>,
     entrance: Option<Entrance>,
     tools: Option<tools::Tools>,
+    logger: Option<access_log::Logger>,
+    phones: phones::Phones,
     broker: Option<broker::Broker>,
     cashier: Option<Cashier>,
     seller: Option<seller::Seller>,
@@ -154,7 +158,8 @@ impl Agent {
             nodes,
             identity: Arc::clone(&identity),
         };
-        let entrance = Entrance::open(&screen_context, &to_events)?;
+        let entrance = Entrance::open(&screen_context)?;
+        let logger = access_log::Logger::open(&screen_context, &to_events, entrance.as_ref(), tools.as_ref());
         let (follower, rpc) = link::connect(&screen_context, durable.followed)?;
         let settings = machine_settings(config, cluster, slots)?;
 
@@ -176,6 +181,8 @@ impl Agent {
             stop,
             threads,
             rosters: screen_context.rosters.clone(),
+            logger,
+            phones: phones::Phones::open(&screen_context),
             screen: screen::start(screen_context)
                 .inspect(|it| drop(shown.set(Arc::clone(&it.screen_state)))),
             alarms: Alarms::new(&config.sensor),
@@ -289,6 +296,7 @@ impl Agent {
             let input = self.take(event)?;
             self.at_door(door::Input::Tick)?;
             self.at_tools(workshop::Input::Tick)?;
+            self.report_batches()?;
             let due = self.alarms.tick(clock::now().boot_ms);
             self.measured(due)?;
             // An interlock holds before the next order is checked.
@@ -320,6 +328,7 @@ impl Agent {
                 self.cashier_hears(&frame);
                 self.door_hears(&frame)?;
                 self.tools_hear(&frame)?;
+                self.phones_hear(&frame)?;
                 self.seller_hears(&frame)?;
                 return Ok(Input::Frame(frame));
             }
@@ -390,6 +399,7 @@ impl Agent {
         if before.is_some() && before != incarnation(&self.machine) {
             self.report(self.alarms.all())?;
             self.at_tools(workshop::Input::Reset)?;
+            self.with_log(crate::access_log::Log::start_again)?;
         }
         Ok(())
     }

@@ -4,7 +4,6 @@
 //! stays closed, and says why. It asks no node, so it answers at once and nobody learns who came.
 
 mod contact;
-pub(crate) mod log;
 pub mod memory;
 pub(crate) mod openings;
 #[cfg(test)]
@@ -12,7 +11,10 @@ mod tests;
 pub mod time;
 
 use contact::Contact;
-use dctrl_proto::v1::{DoorList, Passage, Verdict};
+use dctrl_proto::phone::DIGEST_BYTES;
+use dctrl_proto::v1::{DoorList, LogKey, Passage, Verdict};
+
+use crate::phone::Request;
 
 /// The sensor that is 1 while the exit button is pressed.
 pub const EXIT: &str = "exit";
@@ -39,8 +41,10 @@ pub struct Times {
 pub enum Input {
     /// The fob with this id was read.
     Fob(Vec<u8>),
-    /// A member has opened it by phone, just now.
+    /// The ledger has let a member in by phone, just now.
     Open,
+    /// A member whose pass is on the list has asked by phone, and whether that came in time.
+    Phone(Request, bool),
     /// A certified list that is newer than all before.
     List(DoorList),
     /// Whether the exit button is pressed.
@@ -128,6 +132,19 @@ impl Doorkeeper {
         self.is_late
     }
 
+    /// Whether the list has the pass with this digest.
+    #[must_use]
+    pub fn has_pass(&self, digest: &[u8]) -> bool {
+        let mut all = self.list.iter().flat_map(|it| it.phones.chunks(DIGEST_BYTES));
+        all.any(|it| it == digest)
+    }
+
+    /// For whom the list says to encrypt.
+    #[must_use]
+    pub fn log_key(&self) -> Option<&LogKey> {
+        self.list.as_ref()?.log_key.as_ref()
+    }
+
     /// Whether nothing is due soon.
     #[must_use]
     pub fn is_at_rest(&self, now_ms: u64) -> bool {
@@ -139,7 +156,18 @@ impl Doorkeeper {
     pub fn step(&mut self, now_ms: u64, time_ms: Option<u64>, input: Input) -> Vec<Effect> {
         let mut out = Vec::new();
         match input {
-            Input::Fob(fob_id) => out.push(self.on_fob(now_ms, time_ms, fob_id)),
+            Input::Fob(fob_id) => {
+                let verdict = self.by_list(time_ms, |list, time_ms| list.verdict(&fob_id, time_ms));
+                out.push(self.answer(now_ms, verdict, Passage { fob_id, ..Passage::default() }));
+            }
+            Input::Phone(Request { key, member_id, .. }, is_in_time) => {
+                let verdict = self.by_list(time_ms, |list, time_ms| match key.hours {
+                    _ if !is_in_time => Verdict::TooLate,
+                    0 => Verdict::Open,
+                    bits => list.during(bits as u16, time_ms),
+                });
+                out.push(self.answer(now_ms, verdict, Passage { member_id, ..Passage::default() }));
+            }
             Input::Open => self.open(now_ms),
             Input::List(list) => self.list = Some(list),
             Input::Exit(is_pressed) => {
@@ -179,12 +207,12 @@ impl Doorkeeper {
         (self.is_to_be_unlocked.replace(wanted) != Some(wanted)).then_some(Effect::Unlocked(wanted))
     }
 
-    fn by_list(&self, fob_id: &[u8], time_ms: Option<u64>) -> Verdict {
+    fn by_list(&self, time_ms: Option<u64>, decide: impl Fn(&DoorList, u64) -> Verdict) -> Verdict {
         match (&self.list, time_ms) {
             (None, _) => Verdict::NoList,
             (_, None) => Verdict::NoTime,
             (Some(list), Some(time_ms)) if time_ms >= list.ends_ms => Verdict::ListTooOld,
-            (Some(list), Some(time_ms)) => list.verdict(fob_id, time_ms),
+            (Some(list), Some(time_ms)) => decide(list, time_ms),
         }
     }
 
@@ -193,8 +221,7 @@ impl Doorkeeper {
         self.is_for_the_next = self.contact.is_open();
     }
 
-    fn on_fob(&mut self, now_ms: u64, time_ms: Option<u64>, fob_id: Vec<u8>) -> Effect {
-        let verdict = self.by_list(&fob_id, time_ms);
+    fn answer(&mut self, now_ms: u64, verdict: Verdict, who: Passage) -> Effect {
         match verdict {
             Verdict::Open => self.open(now_ms),
             Verdict::NoList | Verdict::NoTime | Verdict::ListTooOld => {
@@ -203,11 +230,10 @@ impl Doorkeeper {
             _ => self.signs_ms = (now_ms, now_ms + 4 * SIGN_MS),
         }
         Effect::Passed(Passage {
-            fob_id,
             verdict: verdict.into(),
             // Until a node has heard of it in time.
             offline: true,
-            ..Passage::default()
+            ..who
         })
     }
 }

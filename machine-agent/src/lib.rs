@@ -26,6 +26,7 @@
 //! By design, a pulse is never retried, and the code that dispenses goods knows nothing about
 //! prices, members or payments.
 
+mod access_log;
 pub mod actuator;
 pub mod agent;
 pub mod alarms;
@@ -40,6 +41,7 @@ pub mod machine;
 pub mod mqtt;
 mod offline;
 pub mod pairing;
+pub mod phone;
 pub mod reader;
 pub mod screen;
 pub mod sensor;

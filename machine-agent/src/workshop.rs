@@ -3,8 +3,11 @@
 //! Every fob is judged by the federation's last certified list, so a tool starts equally fast with
 //! and without a network. Each tool's power is the business of its [`controller`].
 
+mod bills;
+mod bookings;
 pub mod controller;
 mod fobs;
+mod phones;
 pub mod plug;
 mod testing;
 #[cfg(test)]
@@ -13,11 +16,12 @@ mod tests;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use dctrl_proto::v1::{
-    ToolCommand, ToolEvent, ToolList, ToolOrder, ToolReport, ToolTestResult, ToolWiring,
+    ToolCommand, ToolEvent, ToolList, ToolOrder, ToolReport, ToolSession, ToolTestResult, ToolWiring, WorkshopReport,
 };
 use dctrl_proto::workshop::DEVICES_MAX;
 use serde::{Deserialize, Serialize};
 
+use crate::phone::Request;
 use controller::{Controller, Session};
 pub use fobs::{Answer, Fob};
 use plug::{Command, Plug, Signal};
@@ -43,6 +47,8 @@ pub enum Input {
     List(ToolList),
     /// A certified order that is fresh.
     Order(ToolOrder),
+    /// A request by phone that has not been here before, and is in time.
+    Phone(Request),
     /// A fob was held to this reader.
     Fob(String, Fob),
     /// A device has said something.
@@ -64,6 +70,10 @@ pub enum Effect {
     Command(String, Command),
     /// Journal a report about what happened at this time, or now for 0.
     Report(u64, ToolReport),
+    /// Journal what the ledger has to know of the sessions in the access log.
+    Tell(WorkshopReport),
+    /// Add a session that has ended to the access log.
+    Log(ToolSession),
     /// Tell the person at this reader what their fob did.
     Answer(String, Answer),
 }
@@ -77,6 +87,10 @@ pub struct Saved {
     ended: VecDeque<(u64, ToolReport)>,
     /// The devices of doors. A tool's session would hold a door open, and remove its lock's timer.
     at_doors: BTreeSet<String>,
+    #[serde(default)]
+    bills: bills::Bills,
+    #[serde(default)]
+    bookings: bookings::Bookings,
 }
 
 /// The state machine.
@@ -133,8 +147,10 @@ impl Workshop {
 
     /// Processes an input.
     pub fn step(&mut self, time: Time, input: Input) -> Vec<Effect> {
+        self.close_day(time);
         match input {
             Input::List(list) => self.list = list,
+            Input::Phone(request) => self.on_phone(time, request),
             Input::Order(order) => self.obey(time, order),
             Input::Fob(reader, fob) => self.on_fob(time, &reader, fob),
             Input::Device(device, signal) => self.on_signal(time, device, &signal),
@@ -143,6 +159,7 @@ impl Workshop {
                 let again = self.saved.ended.iter().cloned();
                 self.out
                     .extend(again.map(|(at_ms, report)| Effect::Report(at_ms, report)));
+                self.out.extend(self.saved.bills.reported().map(Effect::Tell));
                 self.found_due_ms = Some(time.now_ms);
                 // A door that still has its devices claims them again.
                 self.saved.at_doors.clear();
@@ -151,6 +168,7 @@ impl Workshop {
             Input::Tick => {}
         }
         self.follow_list();
+        self.keep_bookings(time);
         self.go_on_testing(time);
         self.ask_plugs(time.now_ms);
         if self
@@ -378,7 +396,8 @@ impl Workshop {
                     self.out
                         .push(testing::result(tool_id, &it.id, &plug, result));
                 }
-                controller::Effect::Started(it) if !it.is_test => {
+                controller::Effect::Ended(it) if it.was_on && it.payer.is_some() => self.bill(time, tool_id, &it),
+                controller::Effect::Started(it) if !it.is_test && it.payer.is_none() => {
                     self.out
                         .push(Effect::Report(0, report(ToolEvent::Started, tool_id, &it)));
                 }

@@ -221,7 +221,8 @@ impl Node {
         let (progress_sender, progress) = watch::channel(progress(&self.store)?);
         let (summary, roster) = (engine.summary(), engine.roster());
         let signatures = ActionSignatures::default();
-        let admission = Admission::new(self.store.clone(), engine.handle(), signatures.clone());
+        let admission = Admission::new(self.store.clone(), engine.handle(), signatures.clone())
+            .relaying_as(Arc::clone(&self.identity));
 
         let context = zmq::Context::new();
         let zap = Zap::start(&context, AllowList::new())?;

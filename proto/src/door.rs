@@ -120,13 +120,20 @@ impl DoorList {
             return Verdict::NotListed;
         };
         let [.., high, low] = timed[at];
+        self.during(u16::from_be_bytes([high, low]), time_ms)
+    }
+
+    /// Decides whether somebody may enter for whom the opening hours with these bits are.
+    #[must_use]
+    pub fn during(&self, bits: u16, time_ms: u64) -> Verdict {
         let zone = Zone::parse(&self.zone_rule).unwrap_or_default();
-        Times::During(u16::from_be_bytes([high, low])).verdict(&self.hours, &zone, time_ms)
+        Times::During(bits).verdict(&self.hours, &zone, time_ms)
     }
 }
 
 /// Whether a fob is among the ascending beginnings of ids in `list`.
-pub(crate) fn is_listed(list: &[u8], fob_id: &[u8]) -> bool {
+#[must_use]
+pub fn is_listed(list: &[u8], fob_id: &[u8]) -> bool {
     let (listed, _) = list.as_chunks::<LISTED_BYTES>();
     fob_id
         .first_chunk()

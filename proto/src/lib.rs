@@ -49,6 +49,7 @@ pub mod node_channel;
 pub mod order;
 pub mod partner;
 pub mod passkey;
+pub mod phone;
 mod payload;
 mod person;
 pub mod position;

@@ -62,6 +62,7 @@ changes! {
     4 TextsStayInPlace: "An encrypted text is accepted only in the club and the field for which it was encrypted."
     4 DataStaysWithClub: "A club's records about a member and its files are under the club's keys. Erasure waits for a debt, and keeps a ban."
     4 DoorsDecideAlone: "A door decides about every fob from its list, and reports who came encrypted for its club."
+    4 UseStaysPrivate: "A request by phone reaches a club's machine encrypted. A workshop's agent encrypts its sessions, and reports each member's cost once a day."
 }
 
 impl Change {

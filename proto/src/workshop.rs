@@ -1,8 +1,7 @@
 //! What the ledger, the agent and the pages agree on about tools: devices, prices and access lists.
 
 use crate::account::AMOUNT_MAX;
-use crate::door::is_listed;
-use crate::v1::{ListedTool, MachineView, Tool, ToolList, ToolPrices, ToolRules, ToolUse};
+use crate::v1::{ListedTool, ListedUser, MachineView, Tool, ToolList, ToolPrices, ToolRules, ToolUse};
 
 /// The most tools of one club. Each has a bit in the masks of a [`ToolList`].
 pub const TOOLS_MAX: usize = u64::BITS as usize;
@@ -10,6 +9,10 @@ pub const TOOLS_MAX: usize = u64::BITS as usize;
 pub const DEVICES_MAX: usize = 200;
 /// A shorter session is free, so that a mistaken start costs nothing.
 pub const FREE_SECONDS: u32 = 10;
+/// A tool that has used so much was not started by mistake, even if its time was not measured.
+const FREE_WATT_HOURS: u64 = 100;
+/// More than any tool on a plug can use in one session.
+pub const WATT_HOURS_MAX: u64 = 10_000_000;
 /// One minute in milliseconds. Bookings begin and end on whole minutes.
 pub const MINUTE_MS: u64 = 60_000;
 const DEVICE_NAME_BYTES_MAX: usize = 48;
@@ -87,6 +90,43 @@ impl std::fmt::Display for Device {
     }
 }
 
+impl ToolUse {
+    /// What a tool's meter has measured.
+    #[must_use]
+    pub fn measured(name: &str, seconds: u32, watt_hours: u64) -> Self {
+        Self {
+            name: name.to_owned(),
+            minutes: seconds.div_ceil(60),
+            watt_hours: watt_hours.min(WATT_HOURS_MAX),
+            ..Self::default()
+        }
+    }
+
+    /// Whether a session of so many seconds was started by mistake, and neither costs nor counts.
+    #[must_use]
+    pub fn is_mistake(&self, seconds: u32) -> bool {
+        seconds < FREE_SECONDS && self.watt_hours < FREE_WATT_HOURS
+    }
+
+    /// Notes the prices, or the former ones if those are lower, and returns the cost. `take_free` takes up to
+    /// so many minutes from the member's free hours, and returns how many it took.
+    pub fn charge(
+        &mut self,
+        now: ToolPrices,
+        former: Option<ToolPrices>,
+        take_free: impl FnOnce(u32) -> u32,
+    ) -> u64 {
+        let lower = former.filter(|it| it.cost(self) < now.cost(self));
+        let prices = lower.unwrap_or(now);
+        if prices.per_hour > 0 {
+            self.free_minutes = take_free(self.minutes);
+        }
+        (self.per_session, self.per_hour, self.per_kwh) =
+            (prices.per_session, prices.per_hour, prices.per_kwh);
+        prices.cost(self)
+    }
+}
+
 impl ToolPrices {
     /// Whether using the tool costs nothing.
     #[must_use]
@@ -148,23 +188,15 @@ pub enum Refused {
     Booked,
 }
 
-/// What a list allows the owner of a fob at one tool.
+/// What a list allows a member at one tool.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Permit {
-    /// All of the member's fobs, as in the list.
-    pub fobs: Vec<u8>,
+    /// The member, as in the list.
+    pub user: ListedUser,
     /// They may record the tool's training.
     pub is_trainer: bool,
     /// They start it although it is locked.
     pub is_repair: bool,
-}
-
-impl Permit {
-    /// Whether this is one of the member's fobs.
-    #[must_use]
-    pub fn has(&self, fob_id: &[u8]) -> bool {
-        is_listed(&self.fobs, fob_id)
-    }
 }
 
 impl ToolList {
@@ -174,11 +206,18 @@ impl ToolList {
         self.tools.iter().find(|it| it.id == id)
     }
 
-    /// Decides whether a fob starts a tool.
+    /// Whether a member is one of a tool's maintainers.
+    #[must_use]
+    pub fn is_maintainer(&self, tool_id: &str, user: &ListedUser) -> bool {
+        let mut tools = self.tools.iter().take(TOOLS_MAX);
+        (tools.position(|it| it.id == tool_id)).is_some_and(|bit| user.maintains >> bit & 1 == 1)
+    }
+
+    /// Decides whether the member whom `is_meant` recognises starts a tool.
     ///
     /// # Errors
     /// Why it does not.
-    pub fn permit(&self, tool_id: &str, fob_id: &[u8], time_ms: u64) -> Result<Permit, Refused> {
+    pub fn permit(&self, tool_id: &str, is_meant: impl Fn(&ListedUser) -> bool, time_ms: u64) -> Result<Permit, Refused> {
         let mut tools = self.tools.iter().take(TOOLS_MAX).enumerate();
         let (bit, tool) = tools
             .find(|(_, it)| it.id == tool_id && it.is_tested)
@@ -189,7 +228,7 @@ impl ToolList {
         let has = |mask: u64| mask >> bit & 1 == 1;
         let (number, user) = (1..)
             .zip(&self.users)
-            .find(|(_, it)| has(it.uses) && is_listed(&it.fobs, fob_id))
+            .find(|(_, it)| has(it.uses) && is_meant(it))
             .ok_or(Refused::NotAllowed)?;
         let is_taken = (tool.bookings.iter())
             .any(|it| (it.from_ms..it.until_ms).contains(&time_ms) && it.user != number);
@@ -197,7 +236,7 @@ impl ToolList {
             (true, false) => Err(Refused::Locked),
             (false, _) if is_taken => Err(Refused::Booked),
             (is_repair, _) => Ok(Permit {
-                fobs: user.fobs.clone(),
+                user: user.clone(),
                 is_trainer: has(user.trains),
                 is_repair,
             }),

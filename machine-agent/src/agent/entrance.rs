@@ -1,20 +1,18 @@
 //! Performs what a door decides. The lock moves first, because writing to an SD card can take long.
 
 use std::sync::atomic::Ordering;
-use std::sync::mpsc::SyncSender;
 
 use dctrl_client::follow::Verified;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{DoorEntries, Passage, Verdict};
+use dctrl_proto::v1::{Passage, Verdict};
 
 use super::{Agent, AgentError};
-use crate::door::log::Log;
 use crate::door::memory::Memory;
 use crate::door::openings::{Opening, Openings};
 use crate::door::{CONTACT, Doorkeeper, EXIT, Effect, Input, Times};
 use crate::machine::Report;
 use crate::screen::ScreenContext;
-use crate::{clock, link};
+use crate::clock;
 
 /// The name under which the switch is reported.
 const LOCK: &str = "open-to-everyone";
@@ -26,8 +24,6 @@ pub(super) struct Entrance {
     pub(super) doorkeeper: Doorkeeper,
     memory: Memory,
     openings: Openings,
-    log: Log,
-    to_custodians: SyncSender<(Vec<Vec<u8>>, DoorEntries)>,
     /// Of lock and signal.
     lines: [Option<u32>; 2],
     are_on: [bool; 2],
@@ -36,7 +32,6 @@ pub(super) struct Entrance {
 impl Entrance {
     pub(super) fn open(
         context: &ScreenContext<'_>,
-        events: &SyncSender<super::Event>,
     ) -> Result<Option<Self>, AgentError> {
         let (config, rosters) = (context.config, &context.rosters);
         if !config.is_door() {
@@ -60,8 +55,6 @@ impl Entrance {
             .iter()
             .find(|row| row.name.eq_ignore_ascii_case(EXIT));
         let mut doorkeeper = Doorkeeper::new(times, exit.is_some());
-        let mut log = Log::open(&config.journal, &config.machine);
-        log.begin_with(list.as_ref().and_then(|it| it.log_key.as_ref()));
         // Only a line reports its state at the start.
         doorkeeper.step(
             0,
@@ -74,8 +67,6 @@ impl Entrance {
             doorkeeper,
             memory,
             openings: Openings::open(&config.journal),
-            log,
-            to_custodians: link::entry_shower(context, events.clone()),
             lines: [door.lock_line, door.signal_line],
             are_on: [false; 2],
         }))
@@ -153,23 +144,6 @@ impl Agent {
         self.at_door(input)
     }
 
-    /// Changes the access log, and reports what that gives. After a crash it may be reported again.
-    pub(super) fn with_log(
-        &mut self,
-        change: impl FnOnce(&mut Log) -> Vec<Report>,
-    ) -> Result<(), AgentError> {
-        let Some(entrance) = &mut self.entrance else {
-            return Ok(());
-        };
-        let reports = change(&mut entrance.log);
-        if let Some(due) = entrance.log.due_for_custodians(clock::now().boot_ms) {
-            drop(entrance.to_custodians.try_send(due));
-        }
-        self.report(reports)?;
-        let saved = self.entrance.as_mut().map(|it| it.log.save());
-        saved.unwrap_or(Ok(())).map_err(AgentError::Memory)
-    }
-
     pub(super) fn at_door(&mut self, input: Input) -> Result<(), AgentError> {
         let (Some(entrance), now) = (&mut self.entrance, clock::now()) else {
             return Ok(());
@@ -226,9 +200,7 @@ impl Agent {
                 ..report
             }))?;
         }
-        // Without a network, entries wait for the key that will be the newest then.
-        let online_ms = certified_ms.filter(|_| !self.machine.lacks_quorum(now));
-        self.with_log(|log| online_ms.map(|ms| log.batches(ms)).unwrap_or_default())
+        Ok(())
     }
 
     /// The door is to be open to everyone, or no longer. It is an alarm if it cannot be.

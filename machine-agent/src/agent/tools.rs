@@ -8,7 +8,7 @@ use dctrl_client::follow::{Rosters, Verified};
 use dctrl_client::subscriber::sealed;
 use dctrl_host::files::Replacement;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{MachineId, Passage, ToolList};
+use dctrl_proto::v1::{MachineId, Passage, ToolList, Verdict};
 use dctrl_proto::workshop::{Device, DeviceKind, Refused};
 
 use super::{Agent, AgentError};
@@ -111,6 +111,7 @@ impl Agent {
             Some(Event::ToolList(list))
                 if tools.memory.keep(frame).map_err(AgentError::Memory)? =>
             {
+                self.with_log(|log| log.follow(list.log_key.as_ref()))?;
                 self.at_tools(Input::List(list.clone()))
             }
             Some(Event::ToolOrder(order)) if self.machine.is_fresh(clock::now(), frame) => {
@@ -168,14 +169,16 @@ impl Agent {
             answer,
             Some(Answer::Refused(Refused::NotAllowed | Refused::Untested))
         );
-        self.report((may_be_new && has_room).then(|| Report {
-            sensor: "fob".to_owned(),
-            passage: Some(Passage {
-                fob_id: signed.fob_id,
-                ..Passage::default()
-            }),
-            ..Report::default()
-        }))
+        let now = clock::now();
+        let entry = Passage {
+            fob_id: signed.fob_id,
+            time_ms: self.machine.time_ms(now).unwrap_or(now.wall_ms),
+            verdict: Verdict::NotListed.into(),
+            offline: true,
+            ..Passage::default()
+        };
+        let entry = (may_be_new && has_room).then_some(entry);
+        self.with_log(|log| Vec::from_iter(entry.and_then(|it| log.add(it))))
     }
 
     pub(super) fn at_tools(&mut self, input: Input) -> Result<(), AgentError> {
@@ -218,6 +221,15 @@ impl Agent {
                         tool: Some(Box::new(report)),
                         ..Report::default()
                     }])?,
+                    Effect::Tell(report) => self.report([Report {
+                        sensor: "tool".to_owned(),
+                        workshop: Some(Box::new(report)),
+                        ..Report::default()
+                    }])?,
+                    Effect::Log(session) => self.with_log(|log| {
+                        log.add_session(session);
+                        Vec::new()
+                    })?,
                     // It may be the reader of a door, or of another agent.
                     Effect::Answer(reader, Answer::NoTool) => {
                         tracing::debug!(reader, "no tool has this reader");
@@ -232,6 +244,13 @@ impl Agent {
                     }
                 }
             }
+        }
+        if let Some(Tools { workshop, .. }) = &self.tools {
+            let live = (workshop.running(), workshop.spent_ids());
+            self.with_log(|log| {
+                log.set_live(live);
+                Vec::new()
+            })?;
         }
         Ok(answered)
     }

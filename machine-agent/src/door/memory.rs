@@ -21,7 +21,7 @@ use crate::machine::TimeBase;
 const LIST_FILE: &str = "door-list";
 const UNLOCKING_FILE: &str = "unlocking";
 const TIME_FILE: &str = "door-time";
-pub(super) const KEPT: Replacement = Replacement {
+pub(crate) const KEPT: Replacement = Replacement {
     mode: 0o600,
     ..Replacement::new([
         "door.half_written",

@@ -110,6 +110,9 @@ pub struct Report {
     /// A batch of the access log.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub log: Option<dctrl_proto::v1::SealedLog>,
+    /// What follows from the sessions in that log.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub workshop: Option<Box<dctrl_proto::v1::WorkshopReport>>,
     /// The coins and notes that were moved.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cash: Option<CashMoved>,

@@ -332,6 +332,7 @@ impl Machine {
                     alarm: report.alarm,
                     passage: report.passage.clone(),
                     log: report.log.clone(),
+                    workshop: report.workshop.as_deref().cloned(),
                     cash: report.cash.clone(),
                     sale: report.sale.as_deref().cloned(),
                     undone_sale_id: report.undone_sale_id.clone(),

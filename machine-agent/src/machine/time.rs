@@ -8,7 +8,7 @@
 use dctrl_client::follow::Verified;
 use dctrl_proto::action::Payload;
 use dctrl_proto::v1::bus_body::Event;
-use dctrl_proto::v1::{Beacon, DoorOpen, ToolStart};
+use dctrl_proto::v1::{Beacon, DoorOpen, MachineRelay, ToolStart};
 
 use super::{Effect, Machine};
 use crate::clock::Now;
@@ -117,6 +117,7 @@ impl Machine {
     pub fn is_fresh(&self, now: Now, order: &Verified) -> bool {
         let (life_ms, expires_at_ms) = match &order.body.event {
             Some(Event::Door(it)) => (DoorOpen::ACTION.wait_ms, it.expires_at_ms),
+            Some(Event::Request(it)) => (MachineRelay::ACTION.wait_ms, it.expires_at_ms),
             Some(Event::ToolOrder(it)) => (ToolStart::ACTION.wait_ms, it.expires_at_ms),
             _ => (CHANGE_LIFE_MS, 0),
         };

@@ -11,6 +11,7 @@ use dctrl_proto::v1::ToolWiring;
 use dctrl_proto::workshop::MINUTE_MS;
 use serde::{Deserialize, Serialize};
 
+use super::bills::Payer;
 pub use meter::Meter;
 
 /// After a longer pause between two readings, nobody knows what the tool did meanwhile.
@@ -35,6 +36,8 @@ pub struct Session {
     pub proof: Vec<u8>,
     /// All fobs of its user, as in a list.
     pub fobs: Vec<u8>,
+    /// Missing if it is reported in clear, for the ledger to bill.
+    pub(super) payer: Option<Payer>,
     /// Its user can record the tool's training.
     pub is_trainer: bool,
     /// The tool was locked.

@@ -4,6 +4,7 @@
 //! trainer records a training by starting the tool, having the learner hold their fob to the reader,
 //! and holding their own to it again.
 
+use dctrl_proto::door::is_listed;
 use dctrl_proto::v1::{ToolEvent, ToolReport};
 use dctrl_proto::workshop::{Permit, Refused};
 
@@ -101,16 +102,12 @@ impl Workshop {
         };
         let Some(session) = self.session(&id) else {
             let time_ms = time.federation_ms.ok_or(Refused::ListTooOld);
-            return match time_ms.and_then(|time_ms| self.list.permit(&id, &fob.id, time_ms)) {
+            return match time_ms.and_then(|time_ms| self.list.permit(&id, |it| is_listed(&it.fobs, &fob.id), time_ms)) {
                 Ok(permit) => self.start_by_fob(time, &id, fob, permit),
                 Err(why) => Answer::Refused(why),
             };
         };
-        let user = Permit {
-            fobs: session.fobs.clone(),
-            ..Permit::default()
-        };
-        if !user.has(&fob.id) {
+        if !is_listed(&session.fobs, &fob.id) {
             return Answer::InUse;
         }
         let is_lesson = session.is_trainer
@@ -138,10 +135,7 @@ impl Workshop {
             id: fob.session_id.clone(),
             fob_id: fob.id.clone(),
             proof: fob.proof.clone(),
-            fobs: permit.fobs,
-            is_trainer: permit.is_trainer,
-            is_repair: permit.is_repair,
-            ..Session::default()
+            ..self.permitted(tool_id, permit, false)
         };
         match fob.has_room && self.start(time, tool_id, session) {
             true => Answer::Started,

@@ -1,5 +1,7 @@
 //! A laser with an extractor. Fob 1 is a user's, fob 2 a trainer's and maintainer's, fob 3 unknown.
 
+mod private;
+
 use dctrl_proto::v1::{ListedBooking, ListedTool, ListedUser};
 use dctrl_proto::workshop::Refused;
 
@@ -16,6 +18,9 @@ fn list() -> ToolList {
         uses: 1,
         maintains: offices,
         trains: offices,
+        phones: vec![fob; 16],
+        member_id: format!("member-{fob}").into(),
+        ..ListedUser::default()
     };
     let wiring = ToolWiring {
         plug: LASER.into(),
@@ -36,6 +41,7 @@ fn list() -> ToolList {
             ..ListedTool::default()
         }],
         users: vec![user(1, 0), user(2, 1)],
+        ..ToolList::default()
     }
 }
 
@@ -49,6 +55,8 @@ struct Rig {
     has_no_meter: bool,
     reports: Vec<ToolReport>,
     answer: Option<Answer>,
+    told: Vec<(u64, WorkshopReport)>,
+    logged: Vec<ToolSession>,
 }
 
 impl Rig {
@@ -74,6 +82,8 @@ impl Rig {
                 Effect::Command(device, command) => self.obey(&device, command),
                 Effect::Report(_, report) => self.reports.push(report),
                 Effect::Answer(_, answer) => self.answer = Some(answer),
+                Effect::Tell(it) => self.told.push((self.now_ms, it)),
+                Effect::Log(it) => self.logged.push(it),
                 Effect::Save => {}
             }
         }

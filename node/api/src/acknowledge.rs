@@ -13,9 +13,10 @@
 use dctrl_consensus::certificate::Certificate;
 use dctrl_ledger::{query, receipts};
 use dctrl_proto::{
+    action::Payload,
     receipt::{receipt_digest, receipts_digest},
     v1::{
-        BlockPayload, BusBody, GetActionRequest, Receipt, ReceiptProof, Stage, SubmitReply,
+        BlockPayload, BusBody, GetActionRequest, MachineRelay, Receipt, ReceiptProof, Stage, SubmitReply,
         bus_body::Event,
     },
 };
@@ -74,6 +75,9 @@ pub fn acknowledge(
         action_id: question.id.to_vec(),
         ..SubmitReply::default()
     };
+    if let Some(it) = query::stand_in(snapshot, &question.id) {
+        return relayed(snapshot, question, it);
+    }
     let Some(receipt) = query::receipt(snapshot, &question.id) else {
         return without_receipt(snapshot, question, waits, reply);
     };
@@ -101,6 +105,29 @@ pub fn acknowledge(
         refusal_proof,
         ..reply
     }))
+}
+
+/// The answer for the action that this node has submitted in its place. No block can prove it.
+fn relayed(
+    snapshot: &Snapshot<'_>,
+    question: &Question,
+    it: query::StandIn,
+) -> Result<Option<SubmitReply>, ReadError> {
+    let own = Question {
+        id: it.id,
+        expires_at_ms: it.expires_at_ms,
+        name: MachineRelay::NAME.to_owned(),
+        prove: false,
+    };
+    let mut reply = acknowledge(snapshot, &own, true)?.unwrap_or_default();
+    reply.action_id = question.id.to_vec();
+    if let Some(receipt) = &mut reply.receipt {
+        (receipt.action_id, receipt.name) = (question.id.to_vec(), it.name);
+        if receipt.refusal.is_none() {
+            receipt.subject = it.subject;
+        }
+    }
+    Ok(Some(reply))
 }
 
 fn without_receipt(

@@ -6,6 +6,7 @@
 //! batch of signatures.
 
 mod combine;
+mod relay;
 mod throttle;
 
 use std::{
@@ -19,6 +20,7 @@ use std::{
 };
 
 use bytes::Bytes;
+use dctrl_auth::Identity;
 use dctrl_host::clock;
 use dctrl_ledger::{Admitted, Allowance, StateRead, admit, admit_within, query};
 use dctrl_proto::action::{Description, Tag, action_id, known};
@@ -56,6 +58,8 @@ pub struct Admission {
     halt: Arc<Mutex<Option<Refusal>>>,
     /// By how much the clock was behind the last block, or else all that it receives would look old.
     behind_ms: Arc<AtomicU64>,
+    /// With which it passes requests by phone on.
+    identity: Option<Arc<Identity>>,
 }
 
 impl Admission {
@@ -72,6 +76,7 @@ impl Admission {
             closed: Arc::default(),
             halt: Arc::default(),
             behind_ms: Arc::default(),
+            identity: None,
         }
     }
 
@@ -122,7 +127,10 @@ impl Admission {
         let mut checked = self.check(&state, &taken, source).into_iter();
         let outcome = |(action, has_room): (&SignedAction, &bool)| {
             let admitted = if *has_room {
-                checked.next().expect("each action has a verdict")?
+                match checked.next().expect("each action has a verdict") {
+                    Ok(admitted) => admitted,
+                    Err(refusal) => return self.relay(&state, action, refusal, source),
+                }
             } else if query::receipt(&state, &action_id(action)).is_some() {
                 admit(&state, clock::now_ms(), action)?
             } else {

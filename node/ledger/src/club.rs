@@ -17,6 +17,7 @@ pub(crate) mod freeze;
 pub(crate) mod fridge;
 pub(crate) mod member_records;
 pub(crate) mod payment_accounts;
+pub(crate) mod phones;
 pub(crate) mod reports;
 pub(crate) mod sign_in;
 pub(crate) mod space;

@@ -163,6 +163,7 @@ static IN_EVERY_VERSION: &[&Feature] = &[
     &club::member_records::FEATURE,
     &club::workshop::FEATURE,
     &club::workshop::EXPIRIES,
+    &club::phones::FEATURE,
     &club::cards::FEATURE,
     &hosting::sso::FEATURE,
     &club::space::FEATURE,

@@ -1,5 +1,5 @@
-//! Saves what doors have shown to this node, encrypted for their clubs. Otherwise a restart would lose
-//! the last entries of a door that was destroyed or stolen before its next batch.
+//! Saves what agents have shown to this node, encrypted for their clubs. Otherwise a restart would lose
+//! the last entries of an agent that was destroyed or stolen before its next batch.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -10,11 +10,13 @@ use dctrl_auth::door_log;
 use dctrl_client::worker::{Context, Error, Next, Worker};
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::{StateRead, query};
-use dctrl_proto::v1::{LogBatch, Passage, SiteId};
+use dctrl_proto::v1::{DoorEntries, LogBatch, MachineId, SiteId};
 use prost::Message;
 
 /// Showing an entry makes no block, so nothing wakes the worker.
 const POLL: Duration = Duration::from_secs(2);
+
+type Shown = BTreeMap<(MachineId, SiteId), DoorEntries>;
 
 /// Replaces the file.
 pub type Save = Box<dyn Fn(&[u8]) -> io::Result<()> + Send>;
@@ -26,7 +28,7 @@ pub struct DoorEntryWorker {
     /// From before this start.
     earlier: Vec<LogBatch>,
     /// What was saved last, once the earlier ones are taken back.
-    saved: Option<Vec<(SiteId, Passage)>>,
+    saved: Option<Shown>,
 }
 
 impl DoorEntryWorker {
@@ -44,18 +46,26 @@ impl DoorEntryWorker {
     }
 }
 
-fn sealed(state: &dyn StateRead, shown: &[(SiteId, Passage)]) -> Vec<LogBatch> {
-    let mut by_door = BTreeMap::<_, Vec<Passage>>::new();
-    for (site_id, it) in shown {
-        by_door
-            .entry((&it.machine_id, site_id))
-            .or_default()
-            .push(it.clone());
+/// What this node has been shown, by machine and site. A session that is running will be shown again.
+fn shown(state: &dyn StateRead) -> Shown {
+    let mut all = Shown::new();
+    for (site_id, it) in query::shown_entries(state, None) {
+        all.entry((it.machine_id.clone(), site_id)).or_default().passages.push(it);
     }
+    for (id, it) in query::shown_sessions(state, now_ms(), None) {
+        if it.ended_ms > 0 {
+            all.entry((id, it.site_id.clone())).or_default().sessions.push(it);
+        }
+    }
+    all
+}
+
+fn sealed(state: &dyn StateRead, shown: Shown) -> Vec<LogBatch> {
     let mut all = Vec::new();
-    for ((machine_id, site_id), entries) in by_door {
-        let key = query::log_key(state, site_id).unwrap_or_default();
-        let logs = door_log::seal(&key, machine_id, &entries).unwrap_or_default();
+    for ((machine_id, site_id), mut entries) in shown {
+        entries.machine_id = machine_id.clone();
+        let key = query::log_key(state, &site_id).unwrap_or_default();
+        let logs = door_log::seal(&key, &entries).unwrap_or_default();
         all.extend(logs.into_iter().map(|log| LogBatch {
             machine_id: machine_id.clone(),
             site_id: site_id.clone(),
@@ -69,11 +79,11 @@ fn sealed(state: &dyn StateRead, shown: &[(SiteId, Passage)]) -> Vec<LogBatch> {
 impl Worker for DoorEntryWorker {
     fn step(&mut self, _: &Context) -> Result<Next, Error> {
         let state = self.client.service.gateway().store.snapshot();
-        let shown = query::shown_entries(&state, None);
+        let shown = shown(&state);
         if self.saved.as_ref() != Some(&shown) {
             self.earlier = query::restore_batches(&state, std::mem::take(&mut self.earlier));
             if !shown.is_empty() {
-                let now = sealed(&state, &shown);
+                let now = sealed(&state, shown.clone());
                 let all = now.iter().chain(&self.earlier);
                 (self.save)(&Vec::from_iter(
                     all.flat_map(Message::encode_length_delimited_to_vec),

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::query::{self, ENTRIES_MAX};
-use dctrl_proto::v1::{Fob, LogBatch, MachineId, MemberId, Passage, SiteId};
+use dctrl_proto::v1::{DoorEntries, Fob, LogBatch, MachineId, MemberId, Passage, SiteId, Tool, ToolSession};
 
 use super::Decryptor;
 
@@ -14,11 +14,11 @@ const CLOCK_AHEAD_MS_MAX: u64 = 3_600_000;
 
 impl Decryptor<'_> {
     /// The entries of one batch, with the club that it was made for.
-    fn opened(&self, batch: &LogBatch) -> Option<(SiteId, Vec<Passage>)> {
+    fn opened(&self, batch: &LogBatch) -> Option<(SiteId, DoorEntries)> {
         let log = batch.log.as_ref()?;
         let held = self.key(&log.key_id)?;
         let mut entries = held.1.as_ref()?.open_log(&batch.machine_id, log)?;
-        for it in &mut entries {
+        for it in &mut entries.passages {
             it.machine_id.clone_from(&batch.machine_id);
             it.time_ms = it
                 .time_ms
@@ -40,7 +40,7 @@ impl Decryptor<'_> {
             if !entries.is_empty() {
                 query::settle_entries(state, site_id, now_ms, &mut entries);
                 if !self.viewer.reads_log(state, site_id, club_id) {
-                    entries.retain(|it| self.viewer.has_made(state, site_id, it));
+                    entries.retain(|it| self.viewer.has_made(state, site_id, &it.member_id));
                 }
             }
             entries
@@ -51,7 +51,7 @@ impl Decryptor<'_> {
             .into_iter()
             .flat_map(|batch| {
                 let (club_id, entries) = self.opened(&batch).unwrap_or_default();
-                readable(&batch.site_id, Some(&club_id), entries)
+                readable(&batch.site_id, Some(&club_id), entries.passages)
                     .into_iter()
                     .rev()
             });
@@ -59,6 +59,59 @@ impl Decryptor<'_> {
         let all = stored.take(enough).chain(shown);
         let all = BTreeMap::from_iter(all.map(|it| ((it.time_ms, it.machine_id.clone()), it)));
         all.into_values().collect()
+    }
+
+    /// What the reader may see of one agent's encrypted sessions, or of all agents', the newest first.
+    pub(crate) fn sessions(&self, machine_id: Option<&MachineId>) -> Vec<ToolSession> {
+        let (state, now_ms, mut all) = (self.state, now_ms(), BTreeMap::new());
+        let mut add = |it: ToolSession, club_id: Option<&SiteId>| {
+            // Erasure leaves a session alone that is still to be paid for.
+            let time_ms = if it.ended_ms == 0 { now_ms } else { it.ended_ms };
+            if query::is_still_shown(state, &it.site_id, now_ms, (&it.member_id, time_ms))
+                && (self.viewer.reads_log(state, &it.site_id, club_id)
+                    || self.viewer.has_made(state, &it.site_id, &it.member_id))
+            {
+                all.insert((it.tool_id.clone(), it.id.clone()), it);
+            }
+        };
+        for (_, it) in query::shown_sessions(state, now_ms, machine_id) {
+            add(it, None);
+        }
+        for batch in query::log_batches(state, machine_id) {
+            let (club_id, entries) = self.opened(&batch).unwrap_or_default();
+            for it in entries.sessions {
+                let (site_id, latest_ms) = (batch.site_id.clone(), batch.time_ms + CLOCK_AHEAD_MS_MAX);
+                let ended_ms = it.ended_ms.clamp(1, latest_ms);
+                add(ToolSession { site_id, ended_ms, ..it }, Some(&club_id));
+            }
+        }
+        let mut all = Vec::from_iter(all.into_values());
+        all.sort_by_key(|it| Reverse(it.started_ms));
+        all
+    }
+
+    /// Those whose keys, like `site/member/id`, begin with one of these.
+    pub(crate) fn sessions_below(&self, prefixes: &BTreeSet<String>) -> Vec<ToolSession> {
+        let sites = prefixes.iter().filter_map(|it| it.split('/').next());
+        let mut agents = query::loggers_of_clubs(self.state, &sites.map(SiteId::from).collect());
+        agents.retain(|id| query::is_tool_agent(self.state, id));
+        let is_wanted = |it: &ToolSession| {
+            let path = format!("{}/{}/{}", it.site_id, it.member_id, it.id);
+            prefixes.iter().any(|prefix| path.starts_with(prefix))
+        };
+        let all = agents.iter().flat_map(|id| self.sessions(Some(id)));
+        all.filter(is_wanted).collect()
+    }
+
+    /// Says whether a tool whose agent encrypts its sessions is in use, or that this node cannot tell.
+    pub(crate) fn add_use(&self, tool: &mut Tool) {
+        let Some(wiring) = &tool.wiring else { return };
+        if tool.session_id.is_empty() && query::encrypts(self.state, &wiring.machine_id) {
+            let key = query::log_key(self.state, &tool.site_id).unwrap_or_default();
+            tool.is_use_unknown = self.key(&key.key_id).is_some_and(|it| it.1.is_none());
+            let running = query::running_session(self.state, now_ms(), tool);
+            tool.session_id = running.unwrap_or_default().id;
+        }
     }
 
     /// Completes the entries in clear of one machine's log, and keeps the newest `limit`.
@@ -87,7 +140,7 @@ impl Decryptor<'_> {
     pub(crate) fn add_last_uses(&self, fobs: &mut [Fob]) {
         let sites = BTreeSet::from_iter(fobs.iter().map(|it| it.site_id.clone()));
         let mut by_id = BTreeMap::from_iter(fobs.iter_mut().map(|it| (it.id.clone(), it)));
-        for door in query::doors_of_clubs(self.state, &sites) {
+        for door in query::loggers_of_clubs(self.state, &sites) {
             for it in self.door_entries(Some(&door), usize::MAX) {
                 if let Some(fob) = by_id.get_mut(&it.fob_id)
                     && fob.member_id == it.member_id

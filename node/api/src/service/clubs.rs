@@ -102,6 +102,13 @@ impl Service {
         self.read_texts(asker, move |snapshot, reader, decryptor| {
             let mut list = query::access_log(snapshot, reader, &asked)?;
             decryptor.add_to_log(&asked.machine_id, asked.limit, &mut list.passages);
+            if query::is_tool_agent(snapshot, &asked.machine_id) {
+                list.sessions = decryptor.sessions(Some(&asked.machine_id));
+                list.sessions.truncate(match asked.limit {
+                    0 => query::ENTRIES_MAX,
+                    limit => query::ENTRIES_MAX.min(limit as usize),
+                });
+            }
             Ok(list)
         })
         .await

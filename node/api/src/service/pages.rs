@@ -9,7 +9,7 @@ use dctrl_ledger::{
 };
 use dctrl_proto::v1::{
     BookLine, BusBody, ClubDocument, ClubReply, Guest, Invitation, LightningInvoice, MachineId,
-    MachineView, MemberId, Policy, Refusal, Sats, SignInState, SiteId, Vend, VendChanged,
+    MachineView, MemberId, Policy, Refusal, Sats, SignInState, SiteId, Tool, Vend, VendChanged,
     bus_body::Event,
 };
 use tonic::Request;
@@ -207,9 +207,13 @@ impl Service {
     ) -> Answer<Vec<Event>> {
         let asker = self.asker_for(topic, &ids)?;
         let ids = ids.into_inner();
-        let bodies = self.read_texts(asker, move |snapshot, reader, _| {
-            let events = records::with_ids(snapshot, reader, topic, &ids).into_iter();
-            Ok(Vec::from_iter(events.map(|event| BusBody {
+        let bodies = self.read_texts(asker, move |snapshot, reader, decryptor| {
+            let mut events = records::with_ids(snapshot, reader, topic, &ids);
+            if topic == "tool-session" {
+                let sessions = decryptor.sessions_below(&ids).into_iter();
+                events.extend(sessions.map(Event::ToolSession));
+            }
+            Ok(Vec::from_iter(events.into_iter().map(|event| BusBody {
                 event: Some(event),
                 ..BusBody::default()
             })))
@@ -217,6 +221,20 @@ impl Service {
         Ok(bodies
             .await?
             .map(|bodies| bodies.into_iter().filter_map(|body| body.event).collect()))
+    }
+
+    /// Completes tools that the caller has read with whether they are in use.
+    ///
+    /// # Errors
+    /// A token that is invalid or lacks the scope.
+    pub async fn with_use(&self, tools: Request<Vec<Tool>>) -> Answer<Vec<Tool>> {
+        let asker = self.asker_for("tool", &tools)?;
+        self.read_texts(asker, move |_, _, decryptor| {
+            let mut tools = tools.into_inner();
+            tools.iter_mut().for_each(|it| decryptor.add_use(it));
+            Ok(tools)
+        })
+        .await
     }
 
     /// The people whom a training can be recorded for.

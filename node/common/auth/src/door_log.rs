@@ -1,63 +1,54 @@
-//! Encrypts a door's access log for its club: `SealedLog` in `door.proto`.
+//! Encrypts an agent's access log for its club: `SealedLog` in `door.proto`.
 //!
-//! A door has only the public key, so whoever steals it cannot read what it has reported.
+//! An agent has only the public key, so whoever steals it cannot read what it has reported.
 
-use dctrl_proto::v1::{DoorEntries, LogKey, MachineId, Passage, SealedLog};
-use dryoc::classic::crypto_box::{crypto_box_seal, crypto_box_seal_open};
-use dryoc::constants::CRYPTO_BOX_SEALBYTES;
+use dctrl_proto::v1::{DoorEntries, LogKey, MachineId, SealedLog};
 use prost::Message;
 
-use crate::curve_public_of;
+use crate::padded_box;
 use crate::text_cipher::TextCipher;
 
-/// A batch of up to some thirty entries is as long as an empty one.
-const PADDING_BYTES: usize = 2_048;
-/// So many of the longest entries fit into the longest batch.
-const ENTRIES_MAX: usize = 90;
+/// The longest batch has room for one more entry of any length.
+const FULL_BYTES: usize = 7_168;
 
 /// The batches for these entries, which is one even for none. `None` if the key is not valid.
 #[must_use]
-pub fn seal(key: &LogKey, machine_id: &MachineId, passages: &[Passage]) -> Option<Vec<SealedLog>> {
-    let public = key.public_key.as_slice().try_into().ok()?;
-    let batch = |passages: &[Passage]| {
-        let entries = DoorEntries {
-            machine_id: machine_id.clone(),
-            passages: passages.to_vec(),
-            public_ms: Vec::new(),
-        };
-        let mut plain = entries.encode_length_delimited_to_vec();
-        plain.resize(plain.len().next_multiple_of(PADDING_BYTES), 0);
-        let mut sealed = vec![0; plain.len() + CRYPTO_BOX_SEALBYTES];
-        crypto_box_seal(&mut sealed, &plain, public).ok()?;
-        Some(SealedLog {
-            key_id: key.key_id.clone(),
-            sealed,
-        })
+pub fn seal(key: &LogKey, all: &DoorEntries) -> Option<Vec<SealedLog>> {
+    let empty = DoorEntries {
+        machine_id: all.machine_id.clone(),
+        ..DoorEntries::default()
     };
-    let empty = passages.is_empty().then_some(passages);
-    passages
-        .chunks(ENTRIES_MAX)
-        .chain(empty)
-        .map(batch)
-        .collect()
+    let (mut passages, mut sessions) = (all.passages.iter(), all.sessions.iter());
+    let mut batches = Vec::new();
+    while batches.is_empty() || passages.len() + sessions.len() > 0 {
+        let mut some = empty.clone();
+        while some.encoded_len() < FULL_BYTES && passages.len() + sessions.len() > 0 {
+            match passages.next() {
+                Some(it) => some.passages.push(it.clone()),
+                None => some.sessions.extend(sessions.next().cloned()),
+            }
+        }
+        batches.push(SealedLog {
+            key_id: key.key_id.clone(),
+            sealed: padded_box::seal(&key.public_key, &some)?,
+        });
+    }
+    Some(batches)
 }
 
 impl TextCipher {
     /// The entries of a batch. `None` if it was changed, or is for another key or machine.
     #[must_use]
-    pub fn open_log(&self, machine_id: &MachineId, log: &SealedLog) -> Option<Vec<Passage>> {
-        let (secret, length) = (&self.log_secret, log.sealed.len());
-        let mut plain = vec![0; length.checked_sub(CRYPTO_BOX_SEALBYTES)?];
-        crypto_box_seal_open(&mut plain, &log.sealed, &curve_public_of(secret), secret).ok()?;
-        let entries = DoorEntries::decode_length_delimited(&*plain).ok()?;
-        (entries.machine_id == *machine_id).then_some(entries.passages)
+    pub fn open_log(&self, machine_id: &MachineId, log: &SealedLog) -> Option<DoorEntries> {
+        padded_box::open(&self.log_secret, &log.sealed)
+            .filter(|it: &DoorEntries| it.machine_id == *machine_id)
     }
 }
 
 #[cfg(test)]
 mod tests {
     use dctrl_proto::door::SEALED_LOG_BYTES_MAX;
-    use dctrl_proto::v1::{TextKeyKind, TextOwner, Verdict};
+    use dctrl_proto::v1::{Passage, TextKeyKind, TextOwner, Verdict};
 
     use super::*;
 
@@ -82,13 +73,16 @@ mod tests {
         };
         let front = MachineId::from("f".repeat(32));
         let [none, some, many] =
-            [0, 20, 200].map(|count| seal(&key, &front, &vec![longest.clone(); count]).unwrap());
+            [0, 20, 200].map(|count| {
+                let all = DoorEntries { machine_id: front.clone(), passages: vec![longest.clone(); count], ..DoorEntries::default() };
+                seal(&key, &all).unwrap()
+            });
         assert_eq!(none[0].sealed.len(), some[0].sealed.len());
         assert!(
             many.iter()
                 .all(|it| it.sealed.len() <= SEALED_LOG_BYTES_MAX)
         );
-        let opened = many.iter().map(|it| cipher.open_log(&front, it).unwrap());
+        let opened = many.iter().map(|it| cipher.open_log(&front, it).unwrap().passages);
         assert_eq!(opened.flatten().filter(|it| *it == longest).count(), 200);
         assert_eq!(cipher.open_log(&"back".into(), &some[0]), None);
         assert_eq!(

@@ -19,6 +19,7 @@ pub mod invitation;
 pub mod key_code;
 pub mod key_file;
 pub mod machine_pairing;
+pub mod padded_box;
 pub mod proxy;
 pub mod scopes;
 pub mod sealed;

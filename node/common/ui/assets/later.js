@@ -268,6 +268,8 @@ held.addEventListener("submit", (event) => {
 });
 
 async function keepUp() {
+  // No event says that a tool's session has begun or ended.
+  isStale ||= !document.hidden && held.querySelector("[data-poll]") !== null;
   await sync();
   follow();
   setTimeout(keepUp, AGAIN);

@@ -10,6 +10,7 @@ mod actions {
 pub(crate) mod access_log;
 pub(crate) mod closing;
 pub(super) mod lists;
+pub(super) mod phone_list;
 mod retention;
 mod reviews;
 pub(crate) mod sealed_log;
@@ -37,7 +38,7 @@ pub(crate) use actions::set::QUOTA;
 pub(crate) static FEATURE: Feature = Feature {
     name: "doors",
     tables: &[
-        &[machine_records::DOORS, access_log::LOG.table],
+        &[machine_records::DOORS, access_log::LOG.table, phone_list::TABLE],
         retention::TABLES,
         lists::TABLES,
         reviews::TABLES,
@@ -136,6 +137,15 @@ impl Entrance {
             }
             _ => Ok(times),
         }
+    }
+
+    /// When a member would enter without their offices.
+    fn as_plain_member(&self, state: &dyn StateRead, member_id: &MemberId) -> Access {
+        let mut plain = rights::roles(state, member_id, &self.machine.site);
+        for role in plain.iter_mut().filter(|role| is_admin_role(role)) {
+            "member".clone_into(role);
+        }
+        self.times(state, member_id, &plain).ok_or(Verdict::NoRole)
     }
 
     /// When a member would enter with these roles. Only the groups of the door's own club count.

@@ -1,7 +1,7 @@
 //! A club's workshop: its tools, who is trained for them, who has booked them, and what they cost.
 //!
 //! An agent decides about every fob from a certified list ([`lists`]), and reports sessions
-//! afterwards ([`sessions`]). Nothing here switches a tool off: the ledger can only refuse the next
+//! afterwards ([`sessions`]), or only their sums if it encrypts them ([`daily`]). Nothing here switches a tool off: the ledger can only refuse the next
 //! start, or pass on a user's wish to stop.
 
 mod actions {
@@ -16,6 +16,7 @@ mod actions {
 mod access;
 mod billing;
 mod bookings;
+mod daily;
 mod lists;
 mod passes;
 mod personal;
@@ -40,6 +41,7 @@ use crate::identity::visibility;
 use crate::jobs::email;
 use records::{Record, TOOLS_BY_SITE};
 
+pub(super) use actions::phone::relayed;
 pub(crate) use personal::merge;
 
 pub(crate) static FEATURE: Feature = Feature {
@@ -99,6 +101,8 @@ pub(crate) static FEATURE: Feature = Feature {
     },
     member_left_site: bookings::review,
     tool_reported: sessions::reported,
+    workshop_reported: daily::reported,
+    migrations: &[&passes::PHONES],
     ..Feature::NONE
 };
 

@@ -148,6 +148,8 @@ pub(crate) struct Feature {
     pub(crate) sale_reported: fn(&mut Scope<'_>, &Machine, &MachineReport),
     /// A workshop's agent reports what happened at the given time.
     pub(crate) tool_reported: fn(&mut Scope<'_>, &Machine, &ToolReport, u64),
+    /// A workshop's agent reports what follows from the sessions that it has encrypted.
+    pub(crate) workshop_reported: fn(&mut Scope<'_>, &Machine, &dctrl_proto::v1::WorkshopReport),
     /// Later blocks were lost, and may have used numbers that the state does not know of.
     pub(crate) recovered: fn(&mut Scope<'_>, &Recovery),
     /// Its deadlines wait after a leap of the clock, because they bill people or send them email.
@@ -293,6 +295,7 @@ impl Feature {
         machine_heard: |_, _, _| {},
         sale_reported: |_, _, _| {},
         tool_reported: |_, _, _, _| {},
+        workshop_reported: |_, _, _| {},
         recovered: |_, _| {},
         waits_after_leap: false,
     };

@@ -3,7 +3,7 @@
 use dctrl_proto::site::{Permission, is_admin_role, permits};
 use dctrl_proto::text::Encrypted;
 use dctrl_proto::v1::{
-    CredentialOrigin, MemberId, Membership, Passage, SiteId, SiteMember, TextKey, TextKeyKind,
+    CredentialOrigin, MemberId, Membership, SiteId, SiteMember, TextKey, TextKeyKind,
     TextReaders,
 };
 
@@ -111,11 +111,11 @@ impl Viewer {
         self.reads_all || self.sites.iter().any(reads)
     }
 
-    /// Whether an entry of an access log at this site is their own.
+    /// Whether this member's entries in an access log at this site are their own.
     #[must_use]
-    pub fn has_made(&self, state: &dyn StateRead, site_id: &SiteId, entry: &Passage) -> bool {
+    pub fn has_made(&self, state: &dyn StateRead, site_id: &SiteId, member_id: &MemberId) -> bool {
         !self.member_id.is_empty()
-            && entry.member_id == self.member_id
+            && *member_id == self.member_id
             && self
                 .only_club
                 .iter()

@@ -199,7 +199,7 @@ impl Shop {
         self.all.wait(1_000);
         self.beat();
         self.list()
-            .permit(&self.tool_id, &tap(fob).id(), self.all.now_ms)
+            .permit(&self.tool_id, |it| dctrl_proto::door::is_listed(&it.fobs, &tap(fob).id()), self.all.now_ms)
             .map(drop)
     }
 
@@ -416,7 +416,7 @@ fn the_list_follows_fobs_debts_dues_and_the_agent_and_expires() {
     assert_eq!(shop.permit(1), Ok(()));
     let later = shop
         .list()
-        .permit(&shop.tool_id, &tap(1).id(), shop.all.now_ms + DAY);
+        .permit(&shop.tool_id, |_| true, shop.all.now_ms + DAY);
     assert_eq!(later, Err(Refused::ListTooOld));
     shop.all
         .does(OPERATOR, "machine.set", machine("shop", AGENT, "street"));

@@ -84,11 +84,12 @@ async fn tools(
     let mut tools: Vec<Tool> = all(user).await?;
     tools.retain(|it| is_wanted(&it.site_id));
     tools.sort_by_cached_key(|it| sort_key(it.name()));
-    Ok(tools)
+    user.call(tools, |api, it| api.with_use(it)).await
 }
 
 async fn find_tool(user: &CurrentUser, id: &str) -> Result<Tool, Refusal> {
-    let found = load_at(user, id.to_owned()).await?.pop();
+    let found = load_at(user, id.to_owned()).await?;
+    let found = user.call(found, |api, it| api.with_use(it)).await?.pop();
     found.ok_or_else(|| not_found(t!("workshop-no-such-tool")))
 }
 
@@ -151,6 +152,7 @@ fn status(tool: &Tool, zone: &Zone) -> (Tone, String) {
                 time = calendar::soon(zone, it.until_ms)
             ),
         ),
+        _ if tool.is_use_unknown => (Tone::Good, t!("workshop-not-booked")),
         Some(it) if zone.day(it.from_ms) == zone.day(now_ms) => (
             Tone::Good,
             t!(

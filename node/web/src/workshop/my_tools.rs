@@ -71,6 +71,7 @@ pub(super) fn sessions(mut all: Vec<ToolSession>, zone: impl Fn(&SiteId) -> Zone
                 }
                 b { @if it.cost > 0 { (amount(&it.currency, it.cost)) } @else { (t!("workshop-no-charge")) } }
             } } }
+            @if all.iter().any(|it| it.cost > 0 && it.entry_number == 0) { p class="quiet" { (t!("workshop-charged-daily")) } }
             @if all.len() > SESSIONS_MAX { small { (t!("workshop-older-sessions")) } }
         }
     } }
@@ -150,7 +151,7 @@ async fn page(user: CurrentUser) -> Result<Response, ErrorPage> {
     .await?;
     let title = t!("workshop-tools");
     let main = html! {
-        h1 data-still data-follow=(live) { (title) }
+        h1 data-still data-poll data-follow=(live) { (title) }
         @if tools.is_empty() { p { (t!("workshop-your-club-has-no-tools")) } }
         ul class="rows" { @for it in &tools { li {
             @let skills = Skills::of(&user, it, &held);

@@ -171,7 +171,7 @@ async fn page(
     };
     let (tool, plans) = (&page.tool, &page.club.plans);
     let main = html! {
-        h1 data-still data-follow=(live) { (tool.name()) }
+        h1 data-still data-poll data-follow=(live) { (tool.name()) }
         p { (own_status(&user, tool, &page.zone, &bookings)) " " (prices(tool, &currency)) }
         @for it in tool.free_hours.iter().filter(|_| !skills.is_visitor) {
             @let plan = plans.iter().find(|plan| plan.id == it.plan_id).map_or(&it.plan_id, |plan| &plan.name);

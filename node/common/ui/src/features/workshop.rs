@@ -2,7 +2,7 @@
 
 use dctrl_proto::v1::{ToolPrices, ToolUse};
 
-use crate::format::{money, number::decimal};
+use crate::format::{date, money, number::decimal};
 
 /// A length of time, such as `1 h 20 min`.
 #[must_use]
@@ -23,6 +23,9 @@ pub fn energy(watt_hours: u64) -> String {
 /// What a session or some material was charged for.
 #[must_use]
 pub fn used(it: &ToolUse) -> String {
+    if !it.day.is_empty() {
+        return t!("workshop-tools-on-day", day = date::day(&it.day));
+    }
     if it.count > 0 {
         return format!("{}: {} × {}", it.name, it.count, it.material);
     }

@@ -12,7 +12,7 @@ use dctrl_proto::v1::{
 };
 use prost::Message;
 
-use super::{Entrance, closing, reviews, sealed_log};
+use super::{Entrance, closing, phone_list, reviews, sealed_log};
 use crate::StateRead;
 use crate::club::{doors, fobs};
 use crate::core::audit::Findings;
@@ -112,7 +112,8 @@ pub(super) fn sign(scope: &mut Scope<'_>, mut door: Door) {
         .into_iter()
         .partition(|entry| entry.len() == LISTED_BYTES);
     // Until the review finishes, some entries still use the old numbering of the opening hours.
-    if !timed.is_empty() && reviews::DOORS.due_ms(scope, &door.machine_id).is_some() {
+    let is_in_review = |scope: &Scope<'_>| reviews::DOORS.due_ms(scope, &door.machine_id).is_some();
+    if !timed.is_empty() && is_in_review(scope) {
         timed.clear();
     }
     let mut list = DoorList {
@@ -123,11 +124,16 @@ pub(super) fn sign(scope: &mut Scope<'_>, mut door: Door) {
         unlocked_until_ms: door.unlocked_until_ms,
         unlock_by_ms: door.unlock_by_ms,
         zone_rule: String::new(),
-        log_key: None,
+        ..DoorList::default()
     };
     if scope.has(Change::DoorsDecideAlone) {
         let machine = machine_records::find(scope, &door.machine_id).unwrap_or_default();
         list.log_key = sealed_log::log_key(scope, &machine.site);
+        if door.by_phone && (door.hours.is_empty() || !is_in_review(scope)) {
+            let prefix = phone_list::key(&door, &MemberId::NONE);
+            let passes = tables::walk(scope, &prefix).take(LISTED_MAX);
+            list.phones = passes.flat_map(|(_, digest)| digest).collect();
+        }
     }
     if !door.hours.is_empty() {
         let machine = tables::must(machine_records::find(scope, &door.machine_id));
@@ -145,7 +151,11 @@ pub(super) fn sign(scope: &mut Scope<'_>, mut door: Door) {
 
 /// Removes a door, after sending it a final, empty list.
 pub(super) fn remove(scope: &mut Scope<'_>, door: &Door) {
-    for (key, _) in tables::walk(scope, &pass(door, &[])).collect::<Vec<_>>() {
+    let mut rows = Vec::from_iter(tables::walk(scope, &pass(door, &[])));
+    if scope.has(Change::UseStaysPrivate) {
+        rows.extend(tables::walk(scope, &phone_list::key(door, &MemberId::NONE)));
+    }
+    for (key, _) in rows {
         scope.delete(key);
     }
     sign(
@@ -159,11 +169,13 @@ pub(super) fn remove(scope: &mut Scope<'_>, door: &Door) {
 }
 
 pub(super) fn update_entry(scope: &mut Scope<'_>, at: &Entrance, fob_id: &[u8]) {
-    let key = pass(&at.door, fob_id);
-    match (
-        entry(scope, scope.protocol_version(), at, fob_id),
-        scope.get(&key),
-    ) {
+    let right = entry(scope, scope.protocol_version(), at, fob_id);
+    set_entry(scope, at, pass(&at.door, fob_id), right);
+}
+
+/// Writes or deletes a row of a door's list, and has the door told if that is news.
+pub(super) fn set_entry(scope: &mut Scope<'_>, at: &Entrance, key: Vec<u8>, right: Option<Vec<u8>>) {
+    match (right, scope.get(&key)) {
         (right, listed) if right == listed => return,
         (Some(right), _) => scope.put_bytes(key, &right),
         (None, _) => scope.delete(key),
@@ -335,6 +347,10 @@ pub(super) fn doors_in_doubt(scope: &Scope<'_>) -> BTreeSet<MachineId> {
             .into_iter()
             .map(|door| door.machine_id),
     );
+    if scope.has(Change::UseStaysPrivate) {
+        let switched = changed(scope, DOORS, |door: &Door| door.by_phone);
+        ids.extend(switched.into_iter().map(|door| door.machine_id));
+    }
     ids
 }
 
@@ -374,7 +390,8 @@ pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
                 entry(state, protocol_version, &at, &id)?,
             ))
         });
-        let is_right = right.eq(tables::walk(state, &pass(&at.door, &[])));
+        let is_right = right.eq(tables::walk(state, &pass(&at.door, &[])))
+            && (!Change::UseStaysPrivate.is_in(protocol_version) || phone_list::is_right(state, &at));
         found.expect(is_right, || {
             format!("The list of door {} is wrong.", at.machine.id)
         });

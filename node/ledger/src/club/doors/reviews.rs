@@ -3,11 +3,13 @@
 //! What a block has put in doubt waits in a queue, which is worked off at the end of that block. Only
 //! a large change spills over into the next blocks, in which each operator gets a share.
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{MachineId, MemberId, SiteMember};
 
 use super::lists::{self, update_entry};
+use super::phone_list;
 use crate::StateRead;
-use crate::club::{doors, fobs};
+use crate::club::{doors, fobs, phones};
 use crate::core::deadlines::Queue;
 use crate::core::keys::text;
 use crate::core::scope::Scope;
@@ -15,7 +17,7 @@ use crate::core::{sweep, tables};
 use crate::identity::responsibility::shares;
 use crate::identity::{machine_records, sites};
 
-/// By member: their fobs are in doubt.
+/// By member: their fobs and phones are in doubt.
 pub(super) static MEMBERS: Queue = Queue {
     table: TABLES[0],
     times: Some(TABLES[1]),
@@ -54,6 +56,7 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
     let mut members = lists::members_in_doubt(scope);
     members.extend(lists::regrouped(scope));
     members.extend(lists::relocked(scope));
+    members.extend(phones::rekeyed(scope));
     for id in members {
         MEMBERS.enqueue(scope, &id);
     }
@@ -105,6 +108,12 @@ fn review_member(scope: &mut Scope<'_>, member_id: &MemberId) {
     for fob in fobs::of(scope, member_id) {
         FOBS.enqueue(scope, &hex::encode(fob.id));
     }
+    if scope.has(Change::UseStaysPrivate) {
+        for at in doors::all(scope).iter().filter(|at| at.door.by_phone) {
+            scope.meter().declare(10);
+            phone_list::update(scope, at, member_id);
+        }
+    }
 }
 
 fn review_fob(scope: &mut Scope<'_>, id: &str) {
@@ -124,12 +133,18 @@ fn review_door(scope: &mut Scope<'_>, machine_id: &MachineId) {
     let passes = lists::pass(&at.door, &[]);
     let roles = sites::lineage(scope, &at.machine.site);
     let roles = roles.map(|site| sites::keys::roles(&site.id, &MemberId::NONE));
-    let prefixes = roles.chain([passes.clone()]).collect();
+    let phones = phone_list::key(&at.door, &MemberId::NONE);
+    let with_phones = scope.has(Change::UseStaysPrivate).then(|| phones.clone());
+    let prefixes = roles.chain([passes.clone()]).chain(with_phones).collect();
     let visit = |scope: &mut Scope<'_>, key: &[u8], value: &[u8]| {
         if let Some(fob_id) = key.strip_prefix(passes.as_slice()) {
             return update_entry(scope, &at, fob_id);
         }
+        if let Some(id) = key.strip_prefix(phones.as_slice()) {
+            return phone_list::update(scope, &at, &String::from_utf8_lossy(id).as_ref().into());
+        }
         let row: SiteMember = tables::decode(key, value);
+        phone_list::update(scope, &at, &row.member_id);
         for fob in fobs::of(scope, &row.member_id) {
             update_entry(scope, &at, &fob.id);
         }

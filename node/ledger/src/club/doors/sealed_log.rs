@@ -1,20 +1,21 @@
-//! The access log of a club's doors, which only its data custodians can read.
+//! The access log of a club's doors and tools, which only its data custodians can read.
 //!
-//! A door reports a batch at fixed times, so the ledger does not show when anybody came. Until then,
-//! the custodians have the entries as the door has [shown](super::shown) them.
+//! An agent reports a batch at fixed times, so the ledger does not show when anybody came. Until then,
+//! the custodians have the entries as the agent has [shown](super::shown) them.
 
 use std::collections::BTreeSet;
 
 use dctrl_proto::door::SEALED_LOG_BYTES_MAX;
 use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
-    Club, Door, LogBatch, LogKey, Machine, MachineId, Passage, SealedLog, SiteId, TextKeyKind,
+    Club, Door, LogBatch, LogKey, Machine, MachineId, MemberId, Passage, SealedLog, SiteId, TextKeyKind, ToolAgent,
     Verdict,
 };
 
 use super::{access_log, lists, reviews, shown};
 use crate::StateRead;
-use crate::club::{doors, fobs};
+use crate::club::fobs;
+use crate::core::keys::text;
 use crate::core::deadlines::Queue;
 use crate::core::feature::Feature;
 use crate::core::migration::Migration;
@@ -22,9 +23,9 @@ use crate::core::money::HOUR_MS;
 use crate::core::ring::Ring;
 use crate::core::scope::Scope;
 use crate::core::{clock, tables};
-use crate::identity::persons::{self, custodians};
+use crate::identity::persons::custodians;
 use crate::identity::texts::query::KeyChoice;
-use crate::identity::texts::{self, log_keys};
+use crate::identity::texts::{self, erasure, log_keys};
 use crate::identity::{club_records, machine_records, nodes};
 
 /// A year of them.
@@ -44,13 +45,13 @@ pub(crate) static FEATURE: Feature = Feature {
     ..Feature::NONE
 };
 
-/// Fills the lists of doors that used to open only with a network.
+/// Fills the lists of doors that used to open only with a network, and adds the phones.
 static EMPTY_LISTS: Migration = Migration {
     name: "lists-for-all-doors",
     table: machine_records::DOORS,
     visit: |scope, key, value| {
         let door: Door = tables::decode(key, value);
-        if door.offline_hours == 0 {
+        if door.offline_hours == 0 || door.by_phone {
             reviews::DOORS.enqueue(scope, &door.machine_id);
         }
         lists::QUEUE.enqueue(scope, &door.machine_id);
@@ -88,6 +89,20 @@ fn club_id(state: &dyn StateRead, site_id: &SiteId) -> Option<SiteId> {
     Some(club_records::nearest(state, site_id)?.site_id)
 }
 
+/// Whether a machine is a door or a workshop's agent.
+pub(in crate::club) fn keeps_log(state: &dyn StateRead, id: &MachineId) -> bool {
+    [machine_records::DOORS, machine_records::TOOL_AGENTS]
+        .iter()
+        .any(|table| state.get(&text(table, id)).is_some())
+}
+
+/// Whether a machine encrypts its log. One that can reports a batch as soon as it has a key.
+#[must_use]
+pub fn encrypts(state: &dyn StateRead, id: &MachineId) -> bool {
+    last_batch_ms(state, id) > 0
+        && machine_records::find(state, id).is_ok_and(|it| log_key(state, &it.site).is_some())
+}
+
 /// A batch that does not fit is dropped, because refusing it would hold up all later reports.
 fn reported(scope: &mut Scope<'_>, machine: &Machine, log: &SealedLog) {
     let owner = texts::text_key(scope, &log.key_id)
@@ -95,7 +110,7 @@ fn reported(scope: &mut Scope<'_>, machine: &Machine, log: &SealedLog) {
         .owner();
     if owner.kind() != TextKeyKind::Log
         || log.sealed.len() > SEALED_LOG_BYTES_MAX
-        || machine_records::door(scope, &machine.id).is_none()
+        || !keeps_log(scope, &machine.id)
     {
         return;
     }
@@ -120,8 +135,8 @@ fn reported(scope: &mut Scope<'_>, machine: &Machine, log: &SealedLog) {
     EXPIRIES.set(scope, &format!("{id}/{number}"), Some(ends_ms));
 }
 
-/// Sends new lists to the doors of the clubs whose log keys or custodians have changed.
-fn conclude(scope: &mut Scope<'_>) {
+/// The clubs whose log keys or custodians this block has changed.
+pub(in crate::club) fn rekeyed_clubs(scope: &Scope<'_>) -> BTreeSet<SiteId> {
     let named = lists::changed(scope, club_records::CLUBS, |it: &Club| it.keepers.clone());
     let mut clubs = BTreeSet::from_iter(named.into_iter().map(|it| it.site_id));
     for key in scope.changed(log_keys::ROWS) {
@@ -132,9 +147,16 @@ fn conclude(scope: &mut Scope<'_>) {
                 .map(|id| String::from_utf8_lossy(id).as_ref().into()),
         );
     }
+    clubs
+}
+
+fn conclude(scope: &mut Scope<'_>) {
+    let clubs = rekeyed_clubs(scope);
     if !clubs.is_empty() {
-        for id in doors_of_clubs(scope, &clubs) {
-            lists::QUEUE.enqueue(scope, &id);
+        for id in loggers_of_clubs(scope, &clubs) {
+            if machine_records::door(scope, &id).is_some() {
+                lists::QUEUE.enqueue(scope, &id);
+            }
         }
         lists::QUEUE.fire_due(scope);
     }
@@ -161,23 +183,31 @@ pub fn log_key(state: &dyn StateRead, site_id: &SiteId) -> Option<LogKey> {
     })
 }
 
-/// The doors of the clubs at or above these sites.
+/// All doors and workshops' agents.
+fn loggers(state: &dyn StateRead) -> Vec<Machine> {
+    let doors = tables::rows(state, machine_records::DOORS).map(|it: Door| it.machine_id);
+    let agents = tables::rows(state, machine_records::TOOL_AGENTS).map(|it: ToolAgent| it.machine_id);
+    let ids = BTreeSet::from_iter(doors.chain(agents));
+    ids.iter().filter_map(|id| machine_records::find(state, id).ok()).collect()
+}
+
+/// The doors and workshops' agents of the clubs at or above these sites.
 #[must_use]
-pub fn doors_of_clubs(state: &dyn StateRead, site_ids: &BTreeSet<SiteId>) -> Vec<MachineId> {
+pub fn loggers_of_clubs(state: &dyn StateRead, site_ids: &BTreeSet<SiteId>) -> Vec<MachineId> {
     let clubs = BTreeSet::from_iter(site_ids.iter().filter_map(|id| club_id(state, id)));
-    let all = doors::all(state).into_iter().map(|at| at.machine);
+    let all = loggers(state).into_iter();
     all.filter(|it| club_id(state, &it.site).is_some_and(|id| clubs.contains(&id)))
         .map(|it| it.id)
         .collect()
 }
 
-/// The clubs with doors of which this node is a custodian, each with the time at which it needs a key.
+/// The clubs with doors or tools of which this node is a custodian, each with the time at which it needs a key.
 #[must_use]
 pub fn next_log_keys(state: &dyn StateRead, node: &str) -> Vec<(u64, KeyChoice)> {
     if !Change::DoorsDecideAlone.is_in(tables::meta(state).rules) {
         return Vec::new();
     }
-    let sites = BTreeSet::from_iter(doors::all(state).into_iter().map(|at| at.machine.site));
+    let sites = BTreeSet::from_iter(loggers(state).into_iter().map(|it| it.site));
     let clubs = BTreeSet::from_iter(sites.iter().filter_map(|id| club_id(state, id)));
     let next = |id: &SiteId| {
         let (choice, key) = log_keys::current(state, id)?;
@@ -206,7 +236,19 @@ pub(super) fn last_batch_ms(state: &dyn StateRead, machine_id: &MachineId) -> u6
     last.unwrap_or_default().time_ms
 }
 
-/// Prepares entries of one site for showing. Those that have expired go, and so do an erased member's.
+/// Whether an entry of this time has neither expired, nor has its member been erased since.
+#[must_use]
+pub fn is_still_shown(
+    state: &dyn StateRead,
+    site_id: &SiteId,
+    now_ms: u64,
+    (member_id, time_ms): (&MemberId, u64),
+) -> bool {
+    time_ms.saturating_add(club_records::retention_ms(state, site_id)) > now_ms
+        && !erasure::has_reached(state, member_id, site_id, time_ms)
+}
+
+/// Prepares entries of one site for showing, and removes those that are no longer shown.
 /// One that no custodian has explained gets the member who has had its fob since before.
 pub fn settle_entries(
     state: &dyn StateRead,
@@ -214,7 +256,6 @@ pub fn settle_entries(
     now_ms: u64,
     all: &mut Vec<Passage>,
 ) {
-    let retention_ms = club_records::retention_ms(state, site_id);
     all.retain_mut(|it| {
         let fob = fobs::find(state, &it.fob_id).ok();
         let fob = fob.filter(|fob| fob.added_ms <= it.time_ms);
@@ -224,11 +265,6 @@ pub fn settle_entries(
                 it.set_verdict(Verdict::Unknown);
             }
         }
-        // Erasure removes the member's fobs.
-        let is_erased = fob.is_none() && !it.member_id.is_empty() && {
-            let person = persons::person(state, &it.member_id);
-            person.version > 0 && person.details.is_none()
-        };
-        it.time_ms.saturating_add(retention_ms) > now_ms && !is_erased
+        is_still_shown(state, site_id, now_ms, (&it.member_id, it.time_ms))
     });
 }

@@ -1,8 +1,11 @@
-//! What doors have shown to this node as a data custodian. None of it is part of the state.
+//! What agents have shown to this node as a data custodian. None of it is part of the state.
 
 use std::collections::BTreeMap;
 
-use dctrl_proto::v1::{DoorEntries, LogBatch, MachineId, Passage, Refusal, SiteId, Verdict};
+use dctrl_proto::v1::{
+    DoorEntries, LogBatch, Machine, MachineId, MemberId, Passage, Refusal, SiteId, ToolSession, Verdict,
+};
+use prost::Message;
 
 use super::access_log::{self, ENTRIES_MAX};
 use super::sealed_log;
@@ -10,83 +13,145 @@ use crate::StateRead;
 use crate::club::{doors, fobs};
 use crate::core::money::{DAY_MS, HOUR_MS};
 use crate::core::refuse::{denied, ensure};
-use crate::identity::texts;
+use crate::identity::{machine_records, texts};
 
-/// By door and time: what doors have shown to this node, with the site at which they stood.
+/// An agent repeats the sessions that are running three times in this time.
+const RUNNING_MS: u64 = 30_000;
+const SESSION_BYTES_MAX: usize = 512;
+
 #[derive(Default)]
-struct Shown(BTreeMap<MachineId, BTreeMap<u64, (SiteId, Passage)>>);
+struct Shown(BTreeMap<MachineId, OfMachine>);
 
-/// Keeps what a door shows to this node, and explains it.
+#[derive(Default)]
+struct OfMachine {
+    /// By time, with the site at which the machine stood.
+    passages: BTreeMap<u64, (SiteId, Passage)>,
+    /// By id, each with the time until which it is kept.
+    sessions: BTreeMap<String, (u64, ToolSession)>,
+    /// As in [`DoorEntries`], and when that was said.
+    spent: (u64, Vec<MemberId>),
+}
+
+fn with<R: Default>(state: &dyn StateRead, id: &MachineId, work: impl FnOnce(&mut OfMachine) -> R) -> R {
+    let cache = state.cache().map(|(cache, _)| cache);
+    cache.map_or_else(R::default, |it| it.with(|all: &mut Shown| work(all.0.entry(id.clone()).or_default())))
+}
+
+/// Explains a machine's passages, and returns those that are not to be reported in clear.
+fn explain(
+    state: &dyn StateRead,
+    now_ms: u64,
+    machine: &Machine,
+    said: &mut DoorEntries,
+) -> BTreeMap<u64, (SiteId, Passage)> {
+    let (door, mut kept) = (doors::entrance(state, &machine.id).ok(), BTreeMap::new());
+    said.public_ms.clear();
+    for it in &mut said.passages {
+        let fob = fobs::find(state, &it.fob_id).ok();
+        match &door {
+            _ if !it.member_id.is_empty() => {}
+            Some(at) => access_log::explain(state, at, fob.as_ref(), it),
+            None => it.member_id = access_log::known_owner(state, &machine.site, fob.as_ref()),
+        }
+        let was_new = it.offline;
+        it.offline &= access_log::is_late(it, now_ms);
+        let is_free = !it.fob_id.is_empty() && fob.is_none_or(|fob| fob.revoked && !fob.origin.is_empty());
+        if is_free && was_new && !it.offline && it.verdict() != Verdict::Open {
+            said.public_ms.push(it.time_ms);
+        } else {
+            let machine_id = machine.id.clone();
+            let passage = Passage { machine_id, ..it.clone() };
+            kept.insert(it.time_ms, (machine.site.clone(), passage));
+        }
+    }
+    kept
+}
+
+/// Keeps what an agent shows to this node, and explains it.
 ///
 /// # Errors
-/// If the holder of `curve_key` is not that door.
+/// If the holder of `curve_key` is not that agent.
 pub fn note_door_entries(
     state: &dyn StateRead,
     now_ms: u64,
     curve_key: &[u8; 32],
     mut said: DoorEntries,
 ) -> Result<DoorEntries, Refusal> {
-    let at = doors::entrance(state, &said.machine_id).ok();
-    let at = at.filter(|at| at.machine.curve_key == curve_key);
-    let is_plain = |it: &Passage| it.fob_id.len() == 32 && it.member_id.len() <= 32;
+    let machine = machine_records::find(state, &said.machine_id).ok();
+    let machine = machine.filter(|it| it.curve_key == curve_key && sealed_log::keeps_log(state, &it.id));
+    let is_plain = |it: &Passage| it.fob_id.len() <= 32 && it.member_id.len() <= 32;
     let refusal = || denied(reason!("door.entries"));
-    ensure(
-        said.passages.len() <= ENTRIES_MAX && said.passages.iter().all(is_plain),
-        refusal,
-    )?;
-    let (at, mut kept) = (at.ok_or_else(refusal)?, BTreeMap::new());
-    said.public_ms.clear();
-    for it in &mut said.passages {
-        let fob = fobs::find(state, &it.fob_id).ok();
-        if it.member_id.is_empty() {
-            access_log::explain(state, &at, fob.as_ref(), it);
+    let count = said.passages.len() + said.sessions.len() + said.spent_ids.len();
+    let are_short = said.passages.iter().all(is_plain)
+        && said.sessions.iter().all(|it| it.encoded_len() <= SESSION_BYTES_MAX);
+    ensure(count <= ENTRIES_MAX && are_short, refusal)?;
+    let machine = machine.ok_or_else(refusal)?;
+    let mut kept = explain(state, now_ms, &machine, &mut said);
+    with(state, &machine.id, |own| {
+        // The first explanation is the nearest to what happened.
+        kept.append(&mut own.passages);
+        kept.retain(|time_ms, _| time_ms.saturating_add(DAY_MS) > now_ms);
+        own.passages = kept.into_iter().rev().take(ENTRIES_MAX).collect();
+        let is_running = |it: &ToolSession| it.has_started && it.ended_ms == 0;
+        own.sessions.retain(|_, (until_ms, it)| now_ms < *until_ms && !is_running(it));
+        for it in &said.sessions {
+            let until_ms = now_ms + if it.ended_ms == 0 { RUNNING_MS } else { DAY_MS };
+            let site_id = machine.site.clone();
+            if own.sessions.len() < 2 * ENTRIES_MAX {
+                let (_, before) = own.sessions.remove(&it.id).unwrap_or_default();
+                // One that has ended stays with the site at which it was first shown.
+                let it = if before.ended_ms > 0 { before } else { ToolSession { site_id, ..it.clone() } };
+                own.sessions.insert(it.id.clone(), (until_ms, it));
+            }
         }
-        let was_new = it.offline;
-        it.offline &= access_log::is_late(it, now_ms);
-        let is_free = fob.is_none_or(|fob| fob.revoked && !fob.origin.is_empty());
-        if is_free && was_new && !it.offline && it.verdict() != Verdict::Open {
-            said.public_ms.push(it.time_ms);
-        } else {
-            let machine_id = said.machine_id.clone();
-            kept.insert(
-                it.time_ms,
-                (
-                    at.machine.site.clone(),
-                    Passage {
-                        machine_id,
-                        ..it.clone()
-                    },
-                ),
-            );
-        }
-    }
-    if let Some((cache, _)) = state.cache() {
-        cache.with(|shown: &mut Shown| {
-            let own = shown.0.entry(at.machine.id).or_default();
-            // The first explanation is the nearest to what happened.
-            kept.append(own);
-            kept.retain(|time_ms, _| time_ms.saturating_add(DAY_MS) > now_ms);
-            *own = kept.into_iter().rev().take(ENTRIES_MAX).collect();
-        });
-    }
+        own.spent = (now_ms, said.spent_ids.clone());
+    });
     Ok(said)
 }
 
-/// What one door, or every door, has shown to this node lately, each with its site.
-#[must_use]
-pub fn shown_entries(
+/// Notes a session that this node has asked an agent to start.
+pub(in crate::club) fn expect(state: &dyn StateRead, id: &MachineId, it: ToolSession) {
+    with(state, id, |own| {
+        own.sessions.retain(|_, (until_ms, _)| it.started_ms < *until_ms);
+        own.sessions.entry(it.id.clone()).or_insert((it.started_ms + RUNNING_MS, it));
+    });
+}
+
+/// Whether an agent has just said that a member's limited keys can start nothing more today.
+pub(in crate::club) fn is_spent(state: &dyn StateRead, now_ms: u64, id: &MachineId, member_id: &MemberId) -> bool {
+    with(state, id, |own| now_ms < own.spent.0 + RUNNING_MS && own.spent.1.contains(member_id))
+}
+
+fn of_machines<T>(
     state: &dyn StateRead,
     machine_id: Option<&MachineId>,
-) -> Vec<(SiteId, Passage)> {
+    list: impl Fn(&MachineId, &OfMachine) -> Vec<T>,
+) -> Vec<T> {
     let Some((cache, _)) = state.cache() else {
         return Vec::new();
     };
     cache.with(|shown: &mut Shown| {
-        let doors = shown
-            .0
-            .iter()
-            .filter(|(id, _)| machine_id.is_none_or(|it| it == *id));
-        doors.flat_map(|(_, own)| own.values().cloned()).collect()
+        let wanted = (shown.0.iter()).filter(|(id, _)| machine_id.is_none_or(|it| it == *id));
+        wanted.flat_map(|(id, own)| list(id, own)).collect()
+    })
+}
+
+/// What one door, or every door, has shown to this node lately, each with its site.
+#[must_use]
+pub fn shown_entries(state: &dyn StateRead, machine_id: Option<&MachineId>) -> Vec<(SiteId, Passage)> {
+    of_machines(state, machine_id, |_, own| own.passages.values().cloned().collect())
+}
+
+/// The same for the sessions of one agent or all, each with its agent.
+#[must_use]
+pub fn shown_sessions(
+    state: &dyn StateRead,
+    now_ms: u64,
+    machine_id: Option<&MachineId>,
+) -> Vec<(MachineId, ToolSession)> {
+    of_machines(state, machine_id, |id, own| {
+        let kept = own.sessions.values().filter(|(until_ms, _)| now_ms < *until_ms);
+        kept.map(|(_, it)| (id.clone(), it.clone())).collect()
     })
 }
 

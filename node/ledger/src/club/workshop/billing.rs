@@ -2,10 +2,11 @@
 
 use dctrl_proto::account::{books, named};
 use dctrl_proto::v1::{
-    AccountTerms, EntryKind, MemberId, SiteEntry, Tool, ToolMonth, ToolSession, ToolUse,
+    AccountTerms, EntryKind, FreeMinutes, MemberId, SiteEntry, SiteId, Tool, ToolMonth, ToolSession, ToolTotals, ToolUse,
 };
 
 use super::records::Record;
+use crate::StateRead;
 use crate::club::member_records::merge::survivor;
 use crate::core::deadlines::Queue;
 use crate::core::keys::text;
@@ -27,6 +28,8 @@ pub(super) static EXPIRIES: Queue = Queue {
     fire: |scope, path| scope.delete(text(FREE_MINUTES, path)),
 };
 const COUNT_LIFE_MS: u64 = 62 * DAY_MS;
+/// The counts of one tool in an agent's list, which has to fit into a frame.
+const LISTED_MAX: usize = 100;
 
 fn month(scope: &Scope<'_>, tool: &Tool, time_ms: u64) -> String {
     club_records::zone(scope, &tool.site_id)
@@ -53,6 +56,45 @@ pub(super) fn count(
     totals.save(scope);
 }
 
+pub(super) fn add_to_month(scope: &mut Scope<'_>, tool: &Tool, time_ms: u64, it: &ToolTotals) {
+    count(scope, tool, time_ms, |month| {
+        month.sessions += u64::from(it.sessions);
+        month.visitor_sessions += u64::from(it.visitor_sessions);
+        month.minutes += u64::from(it.minutes);
+        month.watt_hours = month.watt_hours.saturating_add(it.watt_hours);
+        month.income = month.income.saturating_add(it.income);
+    });
+}
+
+/// Counts time towards a tool's next service. The caller saves the tool.
+pub(super) fn wear(scope: &mut Scope<'_>, tool: &mut Tool, seconds: u32) {
+    let was_due = tool.is_service_due();
+    tool.used_seconds += u64::from(seconds);
+    if tool.is_service_due() && !was_due {
+        let words = format!("“{}” is due for a service.", tool.name());
+        super::tell_maintainers(scope, tool, Vec::new(), &words);
+    }
+}
+
+/// The plan whose free hours a member has at a club. Empty if there is none.
+pub(super) fn plan_id(state: &dyn StateRead, site_id: &SiteId, member_id: &MemberId) -> String {
+    let membership = club_records::membership(state, member_id).ok();
+    let membership = membership.filter(|it| it.site_id == site_id && it.standing().runs());
+    membership.and_then(|it| it.terms).unwrap_or_default().plan_id
+}
+
+/// What sessions in clear have used up of a tool's free hours this month.
+pub(super) fn free_minutes_used(scope: &Scope<'_>, tool: &Tool) -> Vec<FreeMinutes> {
+    let month = month(scope, tool, scope.time_ms());
+    let prefix = text(FREE_MINUTES, &format!("{}/{month}/", tool.id));
+    let used = |(key, value): (Vec<u8>, Vec<u8>)| FreeMinutes {
+        month: month.clone(),
+        member_id: String::from_utf8_lossy(&key[prefix.len()..]).as_ref().into(),
+        minutes: tables::decode(&key, &value),
+    };
+    tables::walk(scope, &prefix).take(LISTED_MAX).map(used).collect()
+}
+
 /// Takes up to `minutes` from the free hours of a member's plan, and returns how many it took.
 fn take_free_minutes(
     scope: &mut Scope<'_>,
@@ -61,12 +103,7 @@ fn take_free_minutes(
     started_ms: u64,
     minutes: u32,
 ) -> u32 {
-    let membership = club_records::membership(scope, member_id).ok();
-    let membership = membership.filter(|it| it.site_id == tool.site_id && it.standing().runs());
-    let plan_id = membership
-        .and_then(|it| it.terms)
-        .unwrap_or_default()
-        .plan_id;
+    let plan_id = plan_id(scope, &tool.site_id, member_id);
     let Some(free) = tool.free_hours.iter().find(|it| it.plan_id == plan_id) else {
         return 0;
     };
@@ -106,22 +143,12 @@ pub(super) fn bill(scope: &mut Scope<'_>, tool: &Tool, session: &mut ToolSession
         return;
     };
     let mut used = session.used.clone().unwrap_or_default();
-    let (now, former) = (
-        tool.prices.unwrap_or_default(),
-        tool.former_prices.unwrap_or_default(),
-    );
-    let prices = match session.started_ms < tool.priced_ms && former.cost(&used) < now.cost(&used) {
-        true => former,
-        false => now,
-    };
+    let former = (session.started_ms < tool.priced_ms).then(|| tool.former_prices.unwrap_or_default());
     let payer = survivor(&scope.view(), &tool.site_id, &session.member_id);
-    if prices.per_hour > 0 {
-        used.free_minutes =
-            take_free_minutes(scope, tool, &payer, session.started_ms, used.minutes);
-    }
-    (used.per_session, used.per_hour, used.per_kwh) =
-        (prices.per_session, prices.per_hour, prices.per_kwh);
-    (session.cost, session.used) = (prices.cost(&used), Some(used.clone()));
+    session.cost = used.charge(tool.prices.unwrap_or_default(), former, |minutes| {
+        take_free_minutes(scope, tool, &payer, session.started_ms, minutes)
+    });
+    session.used = Some(used.clone());
     session.currency.clone_from(&terms.currency);
     if session.cost > 0 {
         let charged = (used, session.cost);

@@ -2,23 +2,27 @@
 
 use std::collections::BTreeSet;
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    Booking, ListedBooking, ListedTool, ListedUser, Machine, MachineId, MemberId, SiteId, Tool,
+    AccountTerms, Club, Training, Booking, ListedBooking, ListedTool, ListedUser, Machine, MachineId, MemberId, SiteId, Tool,
     ToolAgent, ToolList, ToolTestResult,
 };
 use prost::Message;
 
 use super::passes::{self, Pass};
 use super::records::{self, Record};
+use super::{billing, bookings};
 use crate::StateRead;
+use crate::club::doors::sealed_log;
+use crate::money::accounts;
 use crate::club::doors::lists::changed;
 use crate::core::deadlines::Queue;
 use crate::core::keys::text;
 use crate::core::money::HOUR_MS;
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
-use crate::identity::machine_records;
+use crate::identity::{club_records, machine_records};
 use crate::identity::responsibility::shares;
 
 /// By machine: an [`Issue`].
@@ -96,14 +100,59 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
             ids.insert(machine.id);
         }
     }
+    if scope.has(Change::UseStaysPrivate) {
+        ids.extend(rebilled(scope));
+    }
     for id in ids {
         renew(scope, &id);
     }
     QUEUE.fire_due(scope);
 }
 
+/// The agents for which this block has changed how they encrypt or bill.
+fn rebilled(scope: &Scope<'_>) -> Vec<MachineId> {
+    let priced = changed(scope, Tool::TABLE, |it: &Tool| (it.prices, it.free_hours.clone(), it.training_ids.clone()));
+    let terms = changed(scope, accounts::keys::TERMS, |it: &AccountTerms| (it.currency.clone(), it.key_limit()));
+    let trainings = changed(scope, Training::TABLE, |it: &Training| it.unused_days > 0);
+    let zones = changed(scope, club_records::CLUBS, |it: &Club| it.zone_rule.clone());
+    let mut sites = sealed_log::rekeyed_clubs(scope);
+    sites.extend(priced.into_iter().map(|it| it.site_id));
+    sites.extend(terms.into_iter().map(|it| it.site_id));
+    sites.extend(trainings.into_iter().map(|it| it.site_id));
+    sites.extend(zones.into_iter().map(|it| it.site_id));
+    if sites.is_empty() {
+        return Vec::new();
+    }
+    let mut ids = sealed_log::loggers_of_clubs(scope, &sites);
+    ids.retain(|id| ToolAgent::find(scope, id).is_some());
+    ids
+}
+
+/// Adds what an agent needs to keep its sessions from the ledger.
+fn add_billing(scope: &Scope<'_>, site_id: &SiteId, tools: &[Tool], list: &mut ToolList) {
+    list.log_key = sealed_log::log_key(scope, site_id);
+    list.site_id = site_id.clone();
+    list.zone_rule = club_records::nearest(scope, site_id).unwrap_or_default().zone_rule;
+    let terms = accounts::terms_at(scope, site_id);
+    if let Some(terms) = &terms {
+        (list.currency, list.key_limit) = (terms.currency.clone(), terms.key_limit());
+    }
+    for (tool, listed) in tools.iter().zip(&mut list.tools) {
+        let mut trainings = tool.training_ids.iter().filter_map(|id| Training::find(scope, id));
+        listed.counts_use = trainings.any(|it| it.site_id == site_id && it.unused_days > 0);
+        listed.by_phone = tool.rules().by_phone;
+        listed.prices = tool.prices.filter(|_| terms.is_some());
+        listed.free_hours.clone_from(&tool.free_hours);
+        listed.free_minutes_used = billing::free_minutes_used(scope, tool);
+        for it in &mut listed.bookings {
+            let due_ms = bookings::DEADLINES.due_ms(scope, &format!("{}/{}", tool.id, it.from_ms));
+            it.release_ms = due_ms.filter(|ms| *ms < it.until_ms).unwrap_or(0);
+        }
+    }
+}
+
 /// The users of these tools, each with their member id. Members have priority over visitors.
-fn users(state: &dyn StateRead, site_id: &SiteId, tools: &[Tool]) -> Vec<(String, ListedUser)> {
+fn users(state: &Scope<'_>, site_id: &SiteId, tools: &[Tool]) -> Vec<(String, ListedUser)> {
     let mask = |ids: &[String]| {
         let bits = tools.iter().rev().map(|tool| ids.contains(&tool.id));
         bits.fold(0, |mask, bit| mask << 1 | u64::from(bit))
@@ -112,12 +161,18 @@ fn users(state: &dyn StateRead, site_id: &SiteId, tools: &[Tool]) -> Vec<(String
     let mut all: Vec<Pass> = tables::rows(state, &prefix).take(PASSES_MAX).collect();
     all.sort_by_key(|pass| pass.is_visitor);
     let user = |pass: Pass| {
-        let user = ListedUser {
+        let mut user = ListedUser {
             uses: mask(&pass.uses),
             maintains: mask(&pass.maintains),
             trains: mask(&pass.trains),
             fobs: pass.fobs,
+            phones: pass.phones,
+            plan_id: pass.plan_id,
+            ..ListedUser::default()
         };
+        if state.has(Change::UseStaysPrivate) {
+            (user.member_id, user.is_visitor) = (pass.member_id.as_str().into(), pass.is_visitor);
+        }
         (pass.member_id, user)
     };
     let mut bytes = 0;
@@ -125,7 +180,7 @@ fn users(state: &dyn StateRead, site_id: &SiteId, tools: &[Tool]) -> Vec<(String
         bytes += user.encoded_len() + 3;
         bytes <= USER_BYTES_MAX
     };
-    let users = all.into_iter().map(user).filter(|(_, it)| it.uses != 0);
+    let users = all.into_iter().map(user).filter(|(_, it)| it.uses | it.maintains != 0);
     users.take_while(fits).collect()
 }
 
@@ -153,6 +208,7 @@ fn issue(scope: &mut Scope<'_>, machine_id: &MachineId) {
                 from_ms: it.from_ms,
                 until_ms: it.until_ms,
                 user: numbers.get(it.member_id.as_str()).copied().unwrap_or(0),
+                release_ms: 0,
             });
         ListedTool {
             id: tool.id.clone(),
@@ -162,13 +218,18 @@ fn issue(scope: &mut Scope<'_>, machine_id: &MachineId) {
             is_locked: tool.is_locked,
             ends_ms,
             bookings: bookings.collect(),
+            ..ListedTool::default()
         }
     };
-    let list = ToolList {
+    let mut list = ToolList {
         issued_ms: now_ms,
         tools: tools.iter().map(listed).collect(),
         users: users.into_iter().map(|(_, user)| user).collect(),
+        ..ToolList::default()
     };
+    if scope.has(Change::UseStaysPrivate) {
+        add_billing(scope, &machine.site, &tools, &mut list);
+    }
     let rows = list.users.len() + list.tools.iter().map(|it| it.bookings.len()).sum::<usize>();
     let issue = Issue {
         next_ms: now_ms + PAUSE_MS * rows as u64,

@@ -6,17 +6,20 @@
 use std::collections::BTreeSet;
 
 use dctrl_proto::door::LISTED_BYTES;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
-    AccountTerms, Fob, MemberId, Qualification, Site, SiteAccount, SiteId, Tool, WorkshopVisitor,
+    AccountTerms, Fob, MemberId, Membership, PhoneKey, Qualification, Site, SiteAccount, SiteId, Tool, ToolStart, ToolStop, WorkshopVisitor,
 };
 use prost::Message;
 
 use super::access::User;
 use super::records::{Record, VISITS_BY_MEMBER};
-use super::tools_at;
+use super::{billing, tools_at};
 use crate::StateRead;
 use crate::club::doors::lists::{changed, changed_fobs, members_in_doubt, relocated};
-use crate::club::fobs;
+use crate::club::{fobs, phones};
+use crate::core::migration::Migration;
+use crate::identity::club_records;
 use crate::core::audit::Findings;
 use crate::core::deadlines::Queue;
 use crate::core::index::Index;
@@ -25,7 +28,7 @@ use crate::core::scope::Scope;
 use crate::core::{sweep, tables};
 use crate::identity::responsibility::shares;
 use crate::identity::sites::{self, people};
-use crate::money::accounts;
+use crate::money::accounts::{self, spending};
 
 /// By site and member.
 pub(super) const ROWS: &[u8] = b"tool-pass/";
@@ -39,7 +42,7 @@ pub(super) const TABLES: &[&[u8]] = &[
     b"tool-review-site-at/",
 ];
 
-/// It exists while somebody has a fob that starts one of a site's tools.
+/// It exists while somebody has a fob or a phone, and may start or maintain one of a site's tools.
 #[derive(Clone, PartialEq, Message)]
 pub(super) struct Pass {
     #[prost(string, tag = "1")]
@@ -58,7 +61,24 @@ pub(super) struct Pass {
     pub(super) trains: Vec<String>,
     #[prost(bool, tag = "7")]
     pub(super) is_visitor: bool,
+    #[prost(bytes, tag = "8")]
+    pub(super) phones: Vec<u8>,
+    #[prost(string, tag = "9")]
+    pub(super) plan_id: String,
 }
+
+/// Adds phones and plans to the passes.
+pub(super) static PHONES: Migration = Migration {
+    name: "tool-passes-for-phones",
+    table: Tool::TABLE,
+    visit: |scope, key, value| {
+        let tool: Tool = tables::decode(key, value);
+        SITES.enqueue(scope, &tool.site_id);
+        for it in tool.wiring.iter() {
+            super::lists::renew(scope, &it.machine_id);
+        }
+    },
+};
 
 pub(super) static BY_MEMBER: Index = Index {
     name: "tool-passes-by-member",
@@ -114,30 +134,54 @@ pub(super) fn listed_fobs(state: &dyn StateRead, site_id: &SiteId, id: &MemberId
     ids.into_iter().flatten().copied().collect()
 }
 
+/// A member's encoded pass for the tools of any club.
+pub(super) fn phone_pass(state: &dyn StateRead, id: &MemberId) -> Option<Vec<u8>> {
+    phones::pass(state, id, |member, key, limits| PhoneKey {
+        starts: phones::may_sign::<ToolStart>(limits),
+        stops: phones::may_sign::<ToolStop>(limits),
+        pays: limits.is_none_or(|it| spending::may_spend(member.origin_of(key), it)),
+        is_limited: limits.is_some(),
+        ..PhoneKey::default()
+    })
+}
+
 fn worked_out(
     state: &dyn StateRead,
+    protocol_version: u32,
     site_id: &SiteId,
     tools: &[Tool],
     id: &MemberId,
 ) -> Option<Pass> {
     let user = User::at(state, site_id, id).ok()?;
+    let has_phones = Change::UseStaysPrivate.is_in(protocol_version);
     let mut pass = Pass {
         site_id: site_id.to_string(),
         member_id: id.to_string(),
-        fobs: Some(listed_fobs(state, site_id, id)).filter(|it| !it.is_empty())?,
+        fobs: listed_fobs(state, site_id, id),
         is_visitor: user.is_visitor(),
         ..Pass::default()
     };
+    if has_phones {
+        pass.phones = phones::digest(phone_pass(state, id)).unwrap_or_default();
+        pass.plan_id = billing::plan_id(state, site_id, id);
+    }
+    if pass.fobs.is_empty() && pass.phones.is_empty() {
+        return None;
+    }
     for tool in tools {
-        if let Ok(skills) = user.require_use(state, tool) {
-            pass.uses.push(tool.id.clone());
-            pass.maintains
-                .extend(skills.is_maintainer.then(|| tool.id.clone()));
-            pass.trains
-                .extend(skills.is_trainer.then(|| tool.id.clone()));
+        let id = || tool.id.clone();
+        match user.require_use(state, tool) {
+            Ok(skills) => {
+                pass.uses.push(id());
+                pass.maintains.extend(skills.is_maintainer.then(id));
+                pass.trains.extend(skills.is_trainer.then(id));
+            }
+            // They can still end somebody's session.
+            Err(_) if has_phones => pass.maintains.extend(user.skills(state, tool).is_maintainer.then(id)),
+            Err(_) => {}
         }
     }
-    Some(pass).filter(|it| !it.uses.is_empty())
+    Some(pass).filter(|it| !it.uses.is_empty() || !it.maintains.is_empty())
 }
 
 fn update(scope: &mut Scope<'_>, site_id: &SiteId, tools: &[Tool], id: &MemberId) {
@@ -146,7 +190,7 @@ fn update(scope: &mut Scope<'_>, site_id: &SiteId, tools: &[Tool], id: &MemberId
     scope.meter().declare(2 * reads as u64);
     let key = key(site_id, id);
     match (
-        worked_out(scope, site_id, tools, id),
+        worked_out(scope, scope.protocol_version(), site_id, tools, id),
         tables::read(scope, &key),
     ) {
         (right, stored) if right == stored => return,
@@ -227,6 +271,14 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
     }
     let mut members = members_in_doubt(scope);
     members.extend(crate::club::doors::lists::relocked(scope));
+    if scope.has(Change::UseStaysPrivate) {
+        let plan = |it: &Membership| {
+            let plan_id = it.terms.as_ref().map(|it| it.plan_id.clone());
+            (it.site_id.clone(), it.standing().runs(), plan_id)
+        };
+        let replanned = changed(scope, club_records::MEMBERSHIPS, plan).into_iter();
+        members.extend(replanned.map(|it| it.member_id).chain(phones::rekeyed(scope)));
+    }
     for fob in changed_fobs(scope) {
         // A merge gives a fob to another member.
         let before = fobs::find(scope.overlay().base(), &fob.id).map(|it| it.member_id);
@@ -254,9 +306,11 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
 
 /// Checks that the passes allow exactly what an action would.
 pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
+    let protocol_version = tables::meta(state).rules;
     if ![&MEMBERS, &PASSES, &SITES]
         .iter()
         .all(|it| it.is_empty(state))
+        || (Change::UseStaysPrivate.is_in(protocol_version) && PHONES.is_pending(state))
     {
         return;
     }
@@ -268,7 +322,7 @@ pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
         for prefix in candidates(&site_id) {
             for id in tables::walk(state, &prefix).map(|(key, _)| member_in(&key)) {
                 let stored = tables::read(state, &key(&site_id, &id));
-                found.expect(stored == worked_out(state, &site_id, &tools, &id), || {
+                found.expect(stored == worked_out(state, protocol_version, &site_id, &tools, &id), || {
                     format!("The pass of {id} for the tools of {site_id} is wrong.")
                 });
             }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    Booking, CallerReply, MemberId, Qualification, Refusal, SiteId, Tool, Training, WorkshopVisitor,
+    Booking, CallerReply, MachineId, MemberId, ToolAgent, Qualification, Refusal, SiteId, Tool, ToolSession, Training, WorkshopVisitor,
 };
 
 use super::records::{
@@ -12,6 +12,7 @@ use super::records::{
 };
 use super::trainings;
 use crate::StateRead;
+use crate::club::doors::shown;
 use crate::core::audience::Reader;
 use crate::core::refuse::denied;
 use crate::identity::sites::{people, rights};
@@ -62,7 +63,21 @@ pub fn tool(state: &dyn StateRead, id: &str) -> Option<Tool> {
     Tool::find(state, id)
 }
 
-/// The same, if it is at this club and the member may see it.
+/// Whether a machine switches tools.
+#[must_use]
+pub fn is_tool_agent(state: &dyn StateRead, id: &MachineId) -> bool {
+    ToolAgent::find(state, id).is_some()
+}
+
+/// The session that a tool's agent has shown to this node as running.
+#[must_use]
+pub fn running_session(state: &dyn StateRead, now_ms: u64, tool: &Tool) -> Option<ToolSession> {
+    let shown = shown::shown_sessions(state, now_ms, Some(&tool.wiring.as_ref()?.machine_id));
+    let mut all = shown.into_iter().map(|(_, it)| it);
+    all.find(|it| it.tool_id == tool.id && it.has_started && it.ended_ms == 0)
+}
+
+/// A tool, if it is at this club and the member may see it.
 pub(crate) fn visible_tool(
     state: &dyn StateRead,
     site_id: &SiteId,

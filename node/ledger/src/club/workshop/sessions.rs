@@ -1,14 +1,14 @@
-//! Takes in what a workshop's agent reports. It has happened already, so nothing is refused.
+//! Takes in the sessions that a workshop's agent reports in clear. They have happened, so nothing is refused.
 //!
 //! A session has an id that its agent or `tool.start` has drawn. It is billed once, however often it
 //! is reported. An agent repeats its latest sessions after a restore, so that none is lost.
 
 use dctrl_proto::fob::sale_bytes;
 use dctrl_proto::v1::{
-    Machine, MachineId, MemberId, Refusal, TimeSpan, Tool, ToolAgent, ToolEvent, ToolReport,
-    ToolSession, ToolTestResult, ToolUse, Training,
+    Machine, MachineId, MemberId, Refusal, SiteId, TimeSpan, Tool, ToolAgent, ToolEvent, ToolReport,
+    ToolSession, ToolTestResult, ToolTotals, ToolUse, Training,
 };
-use dctrl_proto::workshop::{Device, FREE_SECONDS};
+use dctrl_proto::workshop::Device;
 use prost::Message;
 
 use super::records::{Record, Removable};
@@ -40,12 +40,8 @@ pub(super) const TABLES: &[&[u8]] = &[
 
 /// The longest that a session can run, or wait to be reported.
 const OPEN_MS_MAX: u64 = 35 * DAY_MS;
-/// More than any tool on a plug can use in that time.
-const WATT_HOURS_MAX: u64 = 10_000_000;
-/// A tool that has used so much was not started by mistake, even if its time was not measured.
-const FREE_WATT_HOURS: u64 = 100;
 /// A report of an older session is ignored, because it may have been billed and forgotten.
-const REPORTED_MS_MAX: u64 = 120 * DAY_MS;
+pub(super) const REPORTED_MS_MAX: u64 = 120 * DAY_MS;
 
 /// By tool and session: when the claim of an ended session is forgotten.
 pub(super) static CLAIM_EXPIRIES: Queue = Queue {
@@ -195,21 +191,31 @@ fn owner(
         .filter(|fob| passes::is_valid(scope, fob, &machine.site));
     valid
         .map(|fob| fob.member_id)
-        .find(|id| may_charge(scope, tool, id))
+        .find(|id| may_charge(scope, &tool.site_id, tool.rules().offline_hours, id))
 }
 
 /// Whether a club may charge somebody: its members, and visitors who have agreed. An agent that is
 /// offline does not hear that either has ended, so a member with a statement and a visitor who has just
 /// left still count.
-fn may_charge(scope: &Scope<'_>, tool: &Tool, id: &MemberId) -> bool {
-    let wait_ms = u64::from(tool.rules().offline_hours) * HOUR_MS;
-    let terms = accounts::terms_at(scope, &tool.site_id);
-    !people::find(scope, &tool.site_id, id).roles.is_empty()
-        || match access::visit(scope, &tool.site_id, id) {
+pub(super) fn may_charge(scope: &Scope<'_>, site_id: &SiteId, wait_hours: u32, id: &MemberId) -> bool {
+    let wait_ms = u64::from(wait_hours) * HOUR_MS;
+    let terms = accounts::terms_at(scope, site_id);
+    !people::find(scope, site_id, id).roles.is_empty()
+        || match access::visit(scope, site_id, id) {
             Some(visit) => visit.ended_ms == 0 || scope.time_ms() < visit.ended_ms + wait_ms,
-            None => terms
-                .is_some_and(|it| accounts::require_holder(scope, &it, &tool.site_id, id).is_ok()),
+            None => terms.is_some_and(|it| accounts::require_holder(scope, &it, site_id, id).is_ok()),
         }
+}
+
+/// Notes that something has been billed, for as long as it could be reported again after `time_ms`.
+pub(super) fn close_claim(scope: &mut Scope<'_>, owner_id: &str, id: &str, time_ms: u64) {
+    let ended = Claim {
+        has_ended: true,
+        ..Claim::default()
+    };
+    scope.put(claim_key(owner_id, id), &ended);
+    let due_ms = time_ms + REPORTED_MS_MAX + DAY_MS;
+    CLAIM_EXPIRIES.set(scope, &format!("{owner_id}/{id}"), Some(due_ms));
 }
 
 fn follow(
@@ -255,13 +261,7 @@ fn follow(
         if claim.is_limited {
             spending::count_limited(scope, &session.member_id, &tool.site_id, session.cost);
         }
-        let ended = Claim {
-            has_ended: true,
-            ..Claim::default()
-        };
-        scope.put(key, &ended);
-        let due_ms = scope.time_ms() + REPORTED_MS_MAX + DAY_MS;
-        CLAIM_EXPIRIES.set(scope, &format!("{}/{id}", tool.id), Some(due_ms));
+        close_claim(scope, &tool.id, id, scope.time_ms());
     }
     tool.save(scope);
     save(scope, session);
@@ -272,14 +272,9 @@ fn end(scope: &mut Scope<'_>, tool: &mut Tool, session: &mut ToolSession, report
         tool.session_id.clear();
     }
     let seconds = report.used_seconds.min((OPEN_MS_MAX / 1_000) as u32);
-    let used = ToolUse {
-        name: tool.name().to_owned(),
-        minutes: seconds.div_ceil(60),
-        watt_hours: report.watt_hours.min(WATT_HOURS_MAX),
-        ..ToolUse::default()
-    };
+    let used = ToolUse::measured(tool.name(), seconds, report.watt_hours);
     session.used = Some(used.clone());
-    if seconds < FREE_SECONDS && used.watt_hours < FREE_WATT_HOURS {
+    if used.is_mistake(seconds) {
         return;
     }
     if !session.member_id.is_empty() && !report.is_repair {
@@ -289,27 +284,29 @@ fn end(scope: &mut Scope<'_>, tool: &mut Tool, session: &mut ToolSession, report
         && people::find(scope, &tool.site_id, &session.member_id)
             .roles
             .is_empty();
-    billing::count(scope, tool, session.started_ms, |month| {
-        month.sessions += 1;
-        month.visitor_sessions += u64::from(is_visitor);
-        month.minutes += u64::from(used.minutes);
-        month.watt_hours += used.watt_hours;
-        month.income = month.income.saturating_add(session.cost);
-    });
-    // Only a club's own tools keep its training from lapsing. Other clubs could make up sessions.
-    for mut it in access::qualifications(scope, tool, &session.member_id) {
+    let totals = ToolTotals {
+        tool_id: String::new(),
+        sessions: 1,
+        visitor_sessions: is_visitor.into(),
+        minutes: used.minutes,
+        seconds,
+        watt_hours: used.watt_hours,
+        income: session.cost,
+    };
+    billing::add_to_month(scope, tool, session.started_ms, &totals);
+    count_use(scope, tool, &session.member_id, session.ended_ms);
+    billing::wear(scope, tool, seconds);
+}
+
+/// Only a club's own tools keep its training from lapsing. Other clubs could make up sessions.
+pub(super) fn count_use(scope: &mut Scope<'_>, tool: &Tool, member_id: &MemberId, time_ms: u64) {
+    for mut it in access::qualifications(scope, tool, member_id) {
         if let Some(training) =
             Training::find(scope, &it.training_id).filter(|it| it.site_id == tool.site_id)
         {
-            it.used_ms = it.used_ms.max(session.ended_ms / DAY_MS * DAY_MS);
+            it.used_ms = it.used_ms.max(time_ms / DAY_MS * DAY_MS);
             trainings::save(scope, &training, it);
         }
-    }
-    let was_due = tool.is_service_due();
-    tool.used_seconds += u64::from(seconds);
-    if tool.is_service_due() && !was_due {
-        let words = format!("“{}” is due for a service.", tool.name());
-        super::tell_maintainers(scope, tool, Vec::new(), &words);
     }
 }
 

@@ -4,6 +4,7 @@
 //! stored in clear, is found by a pass over all personal tables, a part in each block. One round
 //! serves everybody who was erased before it began.
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::text::{ERASED, is_clear};
 use dctrl_proto::v1::{MemberId, Refusal, SiteId, TextKeyKind};
 use prost::Message;
@@ -21,7 +22,9 @@ const PENDING: &[u8] = b"unfinished-erasure/";
 const PROGRESS: &[u8] = b"erasure-round";
 const DEADLINES: &[u8] = b"erasure-deadline/";
 const DUE: &[u8] = b"erasure-due/";
-pub(super) const TABLES: &[&[u8]] = &[PENDING, PROGRESS, DEADLINES, DUE];
+/// By member and erasing site: the last erasure, which encrypted logs cannot follow.
+const LAST: &[u8] = b"last-erasure/";
+pub(super) const TABLES: &[&[u8]] = &[LAST, PENDING, PROGRESS, DEADLINES, DUE];
 
 /// The pause after a round that took more than one block, so that nobody can keep the nodes busy.
 const PAUSE_MS: u64 = HOUR_MS;
@@ -112,6 +115,9 @@ impl Erasure {
         }
         (self.time_ms, self.round) = (scope.time_ms(), progress.round + 1);
         scope.put(text(PENDING, member_id), &self);
+        if scope.has(Change::UseStaysPrivate) {
+            scope.put(text(LAST, &format!("{member_id}/{}", self.site_id)), &self);
+        }
         if !progress.is_running {
             schedule(scope, &progress);
         }
@@ -130,6 +136,12 @@ fn erased_at(state: &dyn StateRead, member_id: &MemberId, site_id: &SiteId) -> O
     pending(state, member_id)
         .filter(|one| one.reaches(state, site_id))
         .map(|one| one.time_ms)
+}
+
+/// Whether a member's data at a site has been erased since this time.
+pub(crate) fn has_reached(state: &dyn StateRead, id: &MemberId, site_id: &SiteId, time_ms: u64) -> bool {
+    tables::rows(state, &text(LAST, &format!("{id}/")))
+        .any(|it: Erasure| time_ms <= it.time_ms && it.reaches(state, site_id))
 }
 
 fn schedule(scope: &mut Scope<'_>, progress: &Progress) {

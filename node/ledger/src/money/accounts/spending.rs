@@ -2,7 +2,7 @@
 
 use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::Permission;
-use dctrl_proto::v1::{AccountTerms, KeyLimits, MemberId, Refusal, Sats, SiteId};
+use dctrl_proto::v1::{AccountTerms, CredentialOrigin, KeyLimits, MemberId, Refusal, Sats, SiteId};
 
 use super::journal::spent_today;
 use crate::core::caller::Caller;
@@ -85,6 +85,11 @@ fn key_cap(caller: &Caller, terms: &AccountTerms) -> Option<(Cap, Vec<u8>)> {
     Some(limited_cap(&caller.signing_member().id, terms))
 }
 
+/// Whether a key with limits may spend anything.
+pub(crate) fn may_spend(origin: CredentialOrigin, limits: &KeyLimits) -> bool {
+    origin.is_everyday() || limits.day_sats_max > Sats::ZERO
+}
+
 /// Refuses what the signer's key may not spend from their own account.
 pub(crate) fn require_key(
     view: &View<'_>,
@@ -93,8 +98,7 @@ pub(crate) fn require_key(
     amount: u64,
 ) -> Result<(), Refusal> {
     members::limits::require_unfrozen(view, caller)?;
-    let may_spend = |it: &KeyLimits| caller.is_everyday() || it.day_sats_max > Sats::ZERO;
-    ensure(caller.limits.as_ref().is_none_or(may_spend), || {
+    ensure(caller.limits.iter().all(|it| may_spend(caller.origin, it)), || {
         exhausted(reason!("key.day/no_spending"))
     })?;
     let is_within = key_cap(caller, terms).is_none_or(|(cap, key)| {

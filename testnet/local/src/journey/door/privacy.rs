@@ -1,7 +1,7 @@
 //! A club's door tells its data custodian who came, and the ledger only a batch that nobody else opens.
 
 use anyhow::{Result, ensure};
-use dctrl_proto::v1::{FobList, MachineList, PassageList};
+use dctrl_proto::v1::{FobList, MachineView, PassageList};
 
 use super::LOG;
 use super::front::Front;
@@ -28,8 +28,9 @@ async fn shows(federation: &Federation, count: usize) -> Result<()> {
 }
 
 async fn reports(federation: &Federation) -> Result<u64> {
-    let list: MachineList = serde_json::from_value(federation.cli().line("doors list").await?)?;
-    let machines = list.machines.iter().flat_map(|it| &it.machine);
+    let doors = federation.cli().line("doors list").await?["doors"].take();
+    let doors: Vec<MachineView> = serde_json::from_value(doors)?;
+    let machines = doors.iter().flat_map(|it| &it.machine);
     Ok(machines.map(|it| it.last_report_number).sum())
 }
 

@@ -2,10 +2,10 @@
 
 use dctrl_proto::action::Payload;
 use dctrl_proto::protocol_version::Change;
-use dctrl_proto::site::is_admin_role;
 use dctrl_proto::v1::{DoorOpen, DoorOrder, MemberId, Passage, Refusal, Verdict};
 
 use crate::club::doors::{self, Entrance};
+use crate::club::phones;
 use crate::core::caller::Caller;
 use crate::core::ids;
 use crate::core::refuse::{denied, ensure};
@@ -48,16 +48,13 @@ impl Action for DoorOpen {
         );
         require_entry(view, &at, own)?;
         ensure(at.door.by_phone, || denied(reason!("door.by_phone")))?;
-        let mut plain = rights::roles(view.state, own, &at.machine.site);
-        for role in plain.iter_mut().filter(|role| is_admin_role(role)) {
-            "member".clone_into(role);
-        }
-        let as_member = at.times(view.state, own, &plain).ok_or(Verdict::NoRole);
+        let as_member = at.as_plain_member(view.state, own);
         let as_member = at.verdict(view.state, as_member, view.time_ms);
         ensure(caller.has_admin_key() || as_member == Verdict::Open, || {
             denied(reason!("key.limited/door"))
         })?;
         machines::sellable::require_alive(view, &at.machine)?;
+        phones::require_no_relay(view, caller, &self.machine_id)?;
         Ok(own.to_owned())
     }
 

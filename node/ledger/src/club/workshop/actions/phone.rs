@@ -2,18 +2,22 @@
 
 use dctrl_proto::account::COUNT_MAX;
 use dctrl_proto::action::Payload;
+use dctrl_proto::phone::session_id;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    AccountTerms, MachineId, Refusal, Tool, ToolCommand, ToolOrder, ToolSession, ToolStart,
+    AccountTerms, ActionBody, MachineId, Refusal, Tool, ToolCommand, ToolOrder, ToolSession, ToolStart,
     ToolStop, ToolTake, ToolUse,
 };
 
 use super::super::access::{self, User};
 use super::super::sessions::{self, Claim};
-use super::super::{billing, bookings, known_tool, passes};
+use super::super::{billing, bookings, known_tool, passes, query};
 use super::tools::within;
+use crate::StateRead;
+use crate::club::doors::{sealed_log, shown};
+use crate::club::phones;
 use crate::core::caller::Caller;
-use crate::core::ids;
+use crate::core::{ids, tables};
 use crate::core::refuse::{aborted, denied, ensure, exhausted, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
@@ -36,6 +40,66 @@ pub(super) fn too_often() -> Refusal {
 
 fn starts(caller: &Caller, tool: &Tool) -> PerDay {
     daily(caller, tool, "tool-start", 100)
+}
+
+fn has_ended() -> Refusal {
+    not_found(reason!("tool.session"))
+}
+
+fn require_stop(state: &dyn StateRead, caller: &Caller, tool: &Tool, it: &ToolSession) -> Result<(), Refusal> {
+    if it.member_id == caller.member_id()? {
+        return Ok(());
+    }
+    access::require_maintainer(state, caller, tool)?;
+    ensure(tool.wiring.iter().any(|it| it.busy_watts > 0), || {
+        precond(reason!("tool.unmeasured"))
+    })
+}
+
+/// The agent, the pass and the session's id for a start or stop that the node with this CURVE key relays.
+/// The agent decides, but cannot answer, so a custodian refuses what it knows would come to nothing.
+pub(in crate::club) fn relayed(
+    state: &dyn StateRead,
+    now_ms: u64,
+    curve_key: &[u8],
+    caller: &Caller,
+    body: &ActionBody,
+) -> Result<(MachineId, Option<Vec<u8>>, String), Refusal> {
+    let asked = match body.name == ToolStart::NAME {
+        true => ToolStop {
+            tool_id: tables::decode::<ToolStart>(b"", &body.payload).tool_id,
+            ..ToolStop::default()
+        },
+        false => tables::decode(b"", &body.payload),
+    };
+    let (tool, own) = (known_tool(state, caller, &asked.tool_id)?, caller.member_id()?);
+    let machine_id = tool.wiring.clone().unwrap_or_default().machine_id;
+    let running = query::running_session(state, now_ms, &tool);
+    let id = if body.name == ToolStart::NAME {
+        ensure(running.is_none(), || precond(reason!("tool.in_use")))?;
+        let is_limited = caller.limits.is_some() && !tool.prices.unwrap_or_default().is_free();
+        ensure(!(is_limited && shown::is_spent(state, now_ms, &machine_id, own)), || {
+            exhausted(reason!("key.everyday_limit/setting"))
+        })?;
+        let session = ToolSession {
+            id: session_id(&caller.action_id),
+            tool_id: tool.id,
+            site_id: tool.site_id,
+            member_id: own.clone(),
+            started_ms: now_ms,
+            ..ToolSession::default()
+        };
+        shown::expect(state, &machine_id, session);
+        session_id(&caller.action_id)
+    } else {
+        let key = sealed_log::log_key(state, &tool.site_id).unwrap_or_default();
+        match running.filter(|it| it.id == asked.session_id) {
+            Some(it) => require_stop(state, caller, &tool, &it)?,
+            None => ensure(key.custodians.iter().all(|it| it != curve_key), has_ended)?,
+        }
+        asked.session_id
+    };
+    Ok((machine_id, passes::phone_pass(state, own), id))
 }
 
 impl Action for ToolStart {
@@ -69,6 +133,7 @@ impl Action for ToolStart {
         let key = sessions::claim_key(&tool.id, &ids::fresh('s', caller));
         ids::require_free(state.get(&key).is_none())?;
         let machine_id = sessions::require_ready(view, &tool)?;
+        phones::require_no_relay(view, caller, &machine_id)?;
         Ok((Box::new(tool), machine_id))
     }
 
@@ -117,14 +182,13 @@ impl Action for ToolStop {
 
     fn guard(&self, view: &View<'_>, caller: &Caller) -> Result<Self::Plan, Refusal> {
         let tool = known_tool(view.state, caller, &self.tool_id)?;
-        let session = sessions::open(view.state, &tool, &self.session_id)
-            .ok_or_else(|| not_found(reason!("tool.session")))?;
-        if session.member_id != caller.member_id()? {
-            access::require_maintainer(view.state, caller, &tool)?;
-            ensure(tool.wiring.iter().any(|it| it.busy_watts > 0), || {
-                precond(reason!("tool.unmeasured"))
-            })?;
-        }
+        let Some(session) = sessions::open(view.state, &tool, &self.session_id) else {
+            let machine_id = tool.wiring.clone().unwrap_or_default().machine_id;
+            let relayed = phones::require_no_relay(view, caller, &machine_id);
+            relayed.map_err(|it| sessions::require_agent(view, &tool).err().unwrap_or(it))?;
+            return Err(has_ended());
+        };
+        require_stop(view.state, caller, &tool, &session)?;
         Ok((session, sessions::require_agent(view, &tool)?))
     }
 

@@ -52,6 +52,7 @@ impl Action for MachineReport {
             ids::slot("jammed_slot", &self.jammed_slot)?;
         }
         self.tool.iter().try_for_each(check_tool)?;
+        (self.workshop.iter()).try_for_each(|it| ids::id("workshop.id", &it.id))?;
         ids::id("sensor", &self.sensor)
     }
 
@@ -103,6 +104,11 @@ impl Action for MachineReport {
         if let Some(report) = &self.tool {
             for feature in scope.features() {
                 (feature.tool_reported)(scope, &machine, report, self.observed_at_ms);
+            }
+        }
+        if let Some(report) = &self.workshop {
+            for feature in scope.features() {
+                (feature.workshop_reported)(scope, &machine, report);
             }
         }
         if !self.unknown_barcode.is_empty() {

@@ -1,4 +1,4 @@
-//! Holds a door's entries until their batch is due, so that the ledger does not show when anybody came.
+//! Holds a door's entries and a workshop's sessions until their batch is due, so that the ledger does not show when anybody came.
 //!
 //! Meanwhile it shows them to the club's data custodians, so that staff see them at once.
 
@@ -7,10 +7,10 @@ use std::{fs, io};
 
 use dctrl_auth::door_log;
 use dctrl_client::subscriber::sealed;
-use dctrl_proto::v1::{DoorEntries, LogKey, MachineId, Passage, Verdict};
+use dctrl_proto::v1::{DoorEntries, LogKey, MachineId, MemberId, Passage, ToolSession, Verdict};
 use serde::{Deserialize, Serialize};
 
-use super::memory::KEPT;
+use crate::door::memory::KEPT;
 use crate::machine::Report;
 
 const BATCH_MS: u64 = 4 * 3_600_000;
@@ -21,8 +21,11 @@ const SHOWN_MAX: usize = 200;
 /// They are shown again this often until a custodian has answered, and later for one that has restarted.
 const RETRY_MS: u64 = 2_000;
 const REPEAT_MS: u64 = 60_000;
+/// A custodian forgets a running session that it has not heard of for three times as long.
+const RUNNING_MS: u64 = 10_000;
 
 #[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
 struct Saved {
     /// That of the last list. Without one, entries are reported in clear.
     key: Option<LogKey>,
@@ -30,9 +33,9 @@ struct Saved {
     period: u64,
     /// The oldest first.
     waiting: Vec<Passage>,
-    /// The time of the newest entry, and of the newest that a custodian has explained.
+    sessions: Vec<ToolSession>,
+    /// The time of the newest entry.
     last_ms: u64,
-    explained_ms: u64,
 }
 
 /// Each method returns what is to be reported. Call [`Log::save`] once that is in the journal.
@@ -43,6 +46,10 @@ pub(crate) struct Log {
     has_changed: bool,
     /// By the monotonic clock.
     show_at_ms: u64,
+    /// A custodian has seen the newest of everything.
+    is_answered: bool,
+    /// The sessions that are running, and as in [`DoorEntries::spent_ids`].
+    live: (Vec<ToolSession>, Vec<MemberId>),
 }
 
 fn in_clear(passage: Passage) -> Report {
@@ -63,6 +70,8 @@ impl Log {
             machine_id: machine_id.clone(),
             has_changed: false,
             show_at_ms: 0,
+            is_answered: true,
+            live: Default::default(),
         }
     }
 
@@ -85,6 +94,7 @@ impl Log {
             if self.saved.key.as_ref().map(|it| &it.site_id) != key.map(|it| &it.site_id) {
                 reports = self.seal();
                 self.saved.waiting.clear();
+                self.saved.sessions.clear();
             }
             (self.saved.key, self.has_changed, self.show_at_ms) = (key.cloned(), true, 0);
         }
@@ -107,32 +117,66 @@ impl Log {
         saved
             .waiting
             .drain(..saved.waiting.len().saturating_sub(WAITING_MAX));
-        (self.has_changed, self.show_at_ms) = (true, 0);
+        self.has_changed = true;
+        self.show_soon();
         None
+    }
+
+    fn show_soon(&mut self) {
+        (self.is_answered, self.show_at_ms) = (false, 0);
+    }
+
+    /// Adds a session that has ended.
+    pub(crate) fn add_session(&mut self, session: ToolSession) {
+        let all = &mut self.saved.sessions;
+        all.push(session);
+        all.drain(..all.len().saturating_sub(WAITING_MAX));
+        self.has_changed = true;
+        self.show_soon();
+    }
+
+    pub(crate) fn set_live(&mut self, live: (Vec<ToolSession>, Vec<MemberId>)) {
+        if self.live != live {
+            self.live = live;
+            self.show_soon();
+        }
+    }
+
+    /// The ledger may have lost its batches, by which it knows that this agent encrypts.
+    pub(crate) fn start_again(&mut self) -> Vec<Report> {
+        self.saved.period = 0;
+        Vec::new()
     }
 
     /// The batches that are due at this certified time.
     pub(crate) fn batches(&mut self, time_ms: u64) -> Vec<Report> {
         let period = time_ms / BATCH_MS;
-        if self.saved.period == period {
-            return Vec::new();
+        let batches = if self.saved.period == period { Vec::new() } else { self.seal() };
+        if !batches.is_empty() {
+            (self.saved.period, self.has_changed) = (period, true);
         }
-        // A new door waits for the next fixed time.
-        let is_first = std::mem::replace(&mut self.saved.period, period) == 0;
-        self.has_changed = true;
-        if is_first { Vec::new() } else { self.seal() }
+        batches
+    }
+
+    /// The newest `count` of each kind.
+    fn entries(&self, count: usize) -> DoorEntries {
+        let Saved { waiting, sessions, .. } = &self.saved;
+        DoorEntries {
+            machine_id: self.machine_id.clone(),
+            passages: waiting[waiting.len().saturating_sub(count)..].to_vec(),
+            sessions: sessions[sessions.len().saturating_sub(count)..].to_vec(),
+            ..DoorEntries::default()
+        }
     }
 
     /// Entries go on waiting while the club has no key.
     fn seal(&mut self) -> Vec<Report> {
-        let Saved { key, waiting, .. } = &mut self.saved;
-        let batches = key
-            .as_ref()
-            .and_then(|key| door_log::seal(key, &self.machine_id, waiting));
-        let Some(batches) = batches else {
+        let key = self.saved.key.as_ref().filter(|it| !it.public_key.is_empty());
+        let Some(batches) = key.and_then(|key| door_log::seal(key, &self.entries(WAITING_MAX))) else {
             return Vec::new();
         };
-        waiting.clear();
+        self.saved.waiting.clear();
+        self.saved.sessions.clear();
         Vec::from_iter(batches.into_iter().map(|log| Report {
             sensor: "log".to_owned(),
             log: Some(log),
@@ -145,22 +189,31 @@ impl Log {
         &mut self,
         now_ms: u64,
     ) -> Option<(Vec<Vec<u8>>, DoorEntries)> {
-        let saved = &self.saved;
-        if saved.waiting.is_empty() || now_ms < self.show_at_ms {
+        if now_ms < self.show_at_ms {
             return None;
         }
-        let is_answered = saved.explained_ms == saved.last_ms;
-        self.show_at_ms = now_ms + if is_answered { REPEAT_MS } else { RETRY_MS };
-        let entries = DoorEntries {
-            machine_id: self.machine_id.clone(),
-            passages: saved.waiting[saved.waiting.len().saturating_sub(SHOWN_MAX)..].to_vec(),
-            public_ms: Vec::new(),
+        let (entries, custodians) = (self.shown(), self.saved.key.as_ref()?.custodians.clone());
+        let has_any = !entries.passages.is_empty() || !entries.sessions.is_empty() || !entries.spent_ids.is_empty();
+        self.show_at_ms = now_ms + match self.is_answered {
+            false => RETRY_MS,
+            true if self.live == Default::default() => REPEAT_MS,
+            true => RUNNING_MS,
         };
-        Some((saved.key.as_ref()?.custodians.clone(), entries))
+        (has_any || !self.is_answered).then_some((custodians, entries))
+    }
+
+    fn shown(&self) -> DoorEntries {
+        let mut entries = self.entries(SHOWN_MAX);
+        entries.sessions.extend_from_slice(&self.live.0);
+        entries.spent_ids.extend(self.live.1.iter().take(SHOWN_MAX).cloned());
+        entries
     }
 
     /// Takes over a custodian's answer, which cannot change whether the door has opened.
     pub(crate) fn explained(&mut self, answer: &DoorEntries) -> Vec<Report> {
+        let (shown, newest) = (self.shown(), |it: &DoorEntries| it.passages.last().map(|it| it.time_ms));
+        self.is_answered |= newest(&shown) == newest(answer)
+            && (shown.sessions == answer.sessions && shown.spent_ids == answer.spent_ids);
         let saved = &mut self.saved;
         for own in saved.waiting.iter_mut().rev().take(2 * SHOWN_MAX) {
             let Some(it) = answer.passages.iter().find(|it| it.time_ms == own.time_ms) else {
@@ -174,13 +227,10 @@ impl Log {
                 own.set_verdict(it.verdict());
             }
             own.offline &= it.offline;
-            if own.time_ms == saved.last_ms {
-                saved.explained_ms = own.time_ms;
-            }
             self.has_changed |= *own != before;
         }
         let is_public = |it: &mut Passage| {
-            answer.public_ms.contains(&it.time_ms) && it.verdict() != Verdict::Open
+            answer.public_ms.contains(&it.time_ms) && it.verdict() != Verdict::Open && !it.fob_id.is_empty()
         };
         let public = Vec::from_iter(saved.waiting.extract_if(.., is_public).map(in_clear));
         self.has_changed |= !public.is_empty();
@@ -189,4 +239,4 @@ impl Log {
 }
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;

@@ -3,7 +3,7 @@ use dctrl_proto::v1::{TextKeyKind, TextOwner};
 
 use super::*;
 
-fn club(site_id: &str) -> (TextCipher, LogKey) {
+pub(crate) fn club(site_id: &str) -> (TextCipher, LogKey) {
     let owner = TextOwner {
         kind: TextKeyKind::Log.into(),
         ..TextOwner::default()
@@ -29,7 +29,7 @@ fn tap(time_ms: u64, verdict: Verdict) -> Passage {
 
 fn read(cipher: &TextCipher, reports: &[Report]) -> Vec<Passage> {
     let open = |it: &Report| cipher.open_log(&"front".into(), it.log.as_ref().unwrap());
-    reports.iter().flat_map(|it| open(it).unwrap()).collect()
+    reports.iter().flat_map(|it| open(it).unwrap().passages).collect()
 }
 
 /// The times and lengths of all that a door reports in a week, and what its club reads in that.
@@ -62,7 +62,7 @@ fn week(seed: u64) -> (Vec<(u64, usize)>, Vec<Passage>, Vec<Passage>) {
 #[test]
 fn a_busy_week_looks_like_one_in_which_nobody_came_and_the_club_reads_all_of_it() {
     let (quiet, ..) = week(0);
-    assert_eq!(quiet.len(), 42);
+    assert_eq!(quiet.len(), 43);
     for seed in [3, 14, 38] {
         let (seen, came, reported) = week(seed);
         assert!(came.len() > 100, "{seed}");
@@ -85,7 +85,7 @@ fn a_door_that_moves_leaves_its_entries_to_the_former_club() {
         read(&former, &log.follow(Some(&next))),
         [tap(2, Verdict::Open)]
     );
-    assert_eq!(log.due_for_custodians(0), None);
+    assert_eq!(log.shown().passages, []);
 }
 
 #[test]

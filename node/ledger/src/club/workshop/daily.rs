@@ -1,0 +1,74 @@
+//! Takes in the sums of the sessions that an agent has encrypted. They have happened, so nothing is refused.
+//!
+//! No fob vouches for a sum. A club's agent can charge what the club could: its own members, and
+//! visitors who have agreed.
+
+use dctrl_proto::account::AMOUNT_MAX;
+use dctrl_proto::calendar::Day;
+use dctrl_proto::v1::{Booking, Machine, Tool, ToolAgent, ToolCharge, ToolUse, WorkshopReport};
+
+use super::records::Record;
+use super::sessions::{self, REPORTED_MS_MAX};
+use super::{billing, tools_at};
+use crate::club::member_records::merge::survivor;
+use crate::core::money::DAY_MS;
+use crate::core::scope::Scope;
+use crate::identity::club_records;
+use crate::money::accounts;
+
+pub(super) fn reported(scope: &mut Scope<'_>, machine: &Machine, report: &WorkshopReport) {
+    let is_its_own = report.site_id == machine.site
+        && !machine.quarantined
+        && ToolAgent::find(scope, &machine.id).is_some();
+    let Some(day) = Day::parse(&report.day).filter(|_| is_its_own) else {
+        return;
+    };
+    let find = |scope: &Scope<'_>, id: &str| Tool::find(scope, id).filter(|it| it.site_id == machine.site);
+    if let Some(kept) = &report.kept {
+        let booking = Booking::find(scope, &format!("{}/{}", kept.tool_id, kept.from_ms));
+        if let Some(mut it) = booking.filter(|it| it.site_id == machine.site && !it.is_kept) {
+            it.is_kept = true;
+            it.save(scope);
+        }
+        return;
+    }
+    let noon_ms = club_records::zone(scope, &machine.site).at_ms(day, 12);
+    let now_ms = scope.time_ms();
+    let is_recent = (now_ms.saturating_sub(REPORTED_MS_MAX)..now_ms + DAY_MS).contains(&noon_ms);
+    let is_new = scope.get(&sessions::claim_key(&machine.id, &report.id)).is_none();
+    if !is_recent || !is_new {
+        return;
+    }
+    sessions::close_claim(scope, &machine.id, &report.id, noon_ms.max(now_ms));
+    if let Some(it) = &report.charge {
+        charge(scope, machine, report, it);
+    }
+    if let Some(it) = &report.totals
+        && let Some(mut tool) = find(scope, &it.tool_id)
+    {
+        billing::add_to_month(scope, &tool, noon_ms, it);
+        billing::wear(scope, &mut tool, it.seconds);
+        tool.save(scope);
+    }
+    if let Some(it) = &report.user
+        && let Some(tool) = find(scope, &it.tool_id)
+    {
+        sessions::count_use(scope, &tool, &it.member_id, noon_ms.min(now_ms));
+    }
+}
+
+fn charge(scope: &mut Scope<'_>, machine: &Machine, report: &WorkshopReport, it: &ToolCharge) {
+    let Some(terms) = accounts::terms_at(scope, &machine.site) else {
+        return;
+    };
+    let wait_hours = tools_at(scope, &machine.site).into_iter().map(|it| it.rules().offline_hours).max();
+    let wait_hours = wait_hours.unwrap_or(0) + 24;
+    if it.amount > 0 && sessions::may_charge(scope, &machine.site, wait_hours, &it.member_id) {
+        let used = ToolUse {
+            day: report.day.clone(),
+            ..ToolUse::default()
+        };
+        let payer = survivor(&scope.view(), &machine.site, &it.member_id);
+        billing::charge(scope, &terms, &payer, &report.id, (used, it.amount.min(AMOUNT_MAX)));
+    }
+}
