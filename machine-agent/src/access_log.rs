@@ -48,7 +48,7 @@ pub(crate) struct Log {
     show_at_ms: u64,
     /// A custodian has seen the newest of everything.
     is_answered: bool,
-    /// The sessions that are running, and as in [`DoorEntries::spent_ids`].
+    /// The sessions that are running, and as in [`DoorEntries::spent_member_ids`].
     live: (Vec<ToolSession>, Vec<MemberId>),
 }
 
@@ -151,7 +151,11 @@ impl Log {
     /// The batches that are due at this certified time.
     pub(crate) fn batches(&mut self, time_ms: u64) -> Vec<Report> {
         let period = time_ms / BATCH_MS;
-        let batches = if self.saved.period == period { Vec::new() } else { self.seal() };
+        let batches = if self.saved.period == period {
+            Vec::new()
+        } else {
+            self.seal()
+        };
         if !batches.is_empty() {
             (self.saved.period, self.has_changed) = (period, true);
         }
@@ -160,7 +164,9 @@ impl Log {
 
     /// The newest `count` of each kind.
     fn entries(&self, count: usize) -> DoorEntries {
-        let Saved { waiting, sessions, .. } = &self.saved;
+        let Saved {
+            waiting, sessions, ..
+        } = &self.saved;
         DoorEntries {
             machine_id: self.machine_id.clone(),
             passages: waiting[waiting.len().saturating_sub(count)..].to_vec(),
@@ -171,8 +177,13 @@ impl Log {
 
     /// Entries go on waiting while the club has no key.
     fn seal(&mut self) -> Vec<Report> {
-        let key = self.saved.key.as_ref().filter(|it| !it.public_key.is_empty());
-        let Some(batches) = key.and_then(|key| door_log::seal(key, &self.entries(WAITING_MAX))) else {
+        let key = self
+            .saved
+            .key
+            .as_ref()
+            .filter(|it| !it.public_key.is_empty());
+        let Some(batches) = key.and_then(|key| door_log::seal(key, &self.entries(WAITING_MAX)))
+        else {
             return Vec::new();
         };
         self.saved.waiting.clear();
@@ -193,27 +204,35 @@ impl Log {
             return None;
         }
         let (entries, custodians) = (self.shown(), self.saved.key.as_ref()?.custodians.clone());
-        let has_any = !entries.passages.is_empty() || !entries.sessions.is_empty() || !entries.spent_ids.is_empty();
-        self.show_at_ms = now_ms + match self.is_answered {
-            false => RETRY_MS,
-            true if self.live == Default::default() => REPEAT_MS,
-            true => RUNNING_MS,
-        };
+        let has_any = !entries.passages.is_empty()
+            || !entries.sessions.is_empty()
+            || !entries.spent_member_ids.is_empty();
+        self.show_at_ms = now_ms
+            + match self.is_answered {
+                false => RETRY_MS,
+                true if self.live == Default::default() => REPEAT_MS,
+                true => RUNNING_MS,
+            };
         (has_any || !self.is_answered).then_some((custodians, entries))
     }
 
     fn shown(&self) -> DoorEntries {
         let mut entries = self.entries(SHOWN_MAX);
         entries.sessions.extend_from_slice(&self.live.0);
-        entries.spent_ids.extend(self.live.1.iter().take(SHOWN_MAX).cloned());
+        entries
+            .spent_member_ids
+            .extend(self.live.1.iter().take(SHOWN_MAX).cloned());
         entries
     }
 
     /// Takes over a custodian's answer, which cannot change whether the door has opened.
     pub(crate) fn explained(&mut self, answer: &DoorEntries) -> Vec<Report> {
-        let (shown, newest) = (self.shown(), |it: &DoorEntries| it.passages.last().map(|it| it.time_ms));
+        let (shown, newest) = (self.shown(), |it: &DoorEntries| {
+            it.passages.last().map(|it| it.time_ms)
+        });
         self.is_answered |= newest(&shown) == newest(answer)
-            && (shown.sessions == answer.sessions && shown.spent_ids == answer.spent_ids);
+            && (shown.sessions == answer.sessions
+                && shown.spent_member_ids == answer.spent_member_ids);
         let saved = &mut self.saved;
         for own in saved.waiting.iter_mut().rev().take(2 * SHOWN_MAX) {
             let Some(it) = answer.passages.iter().find(|it| it.time_ms == own.time_ms) else {
@@ -230,7 +249,9 @@ impl Log {
             self.has_changed |= *own != before;
         }
         let is_public = |it: &mut Passage| {
-            answer.public_ms.contains(&it.time_ms) && it.verdict() != Verdict::Open && !it.fob_id.is_empty()
+            answer.public_ms.contains(&it.time_ms)
+                && it.verdict() != Verdict::Open
+                && !it.fob_id.is_empty()
         };
         let public = Vec::from_iter(saved.waiting.extract_if(.., is_public).map(in_clear));
         self.has_changed |= !public.is_empty();

@@ -159,7 +159,12 @@ impl Agent {
             identity: Arc::clone(&identity),
         };
         let entrance = Entrance::open(&screen_context)?;
-        let logger = access_log::Logger::open(&screen_context, &to_events, entrance.as_ref(), tools.as_ref());
+        let logger = access_log::Logger::open(
+            &screen_context,
+            &to_events,
+            entrance.as_ref(),
+            tools.as_ref(),
+        );
         let (follower, rpc) = link::connect(&screen_context, durable.followed)?;
         let settings = machine_settings(config, cluster, slots)?;
 

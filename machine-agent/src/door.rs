@@ -135,7 +135,10 @@ impl Doorkeeper {
     /// Whether the list has the pass with this digest.
     #[must_use]
     pub fn has_pass(&self, digest: &[u8]) -> bool {
-        let mut all = self.list.iter().flat_map(|it| it.phones.chunks(DIGEST_BYTES));
+        let mut all = self
+            .list
+            .iter()
+            .flat_map(|it| it.phones.chunks(DIGEST_BYTES));
         all.any(|it| it == digest)
     }
 
@@ -158,7 +161,14 @@ impl Doorkeeper {
         match input {
             Input::Fob(fob_id) => {
                 let verdict = self.by_list(time_ms, |list, time_ms| list.verdict(&fob_id, time_ms));
-                out.push(self.answer(now_ms, verdict, Passage { fob_id, ..Passage::default() }));
+                out.push(self.answer(
+                    now_ms,
+                    verdict,
+                    Passage {
+                        fob_id,
+                        ..Passage::default()
+                    },
+                ));
             }
             Input::Phone(Request { key, member_id, .. }, is_in_time) => {
                 let verdict = self.by_list(time_ms, |list, time_ms| match key.hours {
@@ -166,7 +176,14 @@ impl Doorkeeper {
                     0 => Verdict::Open,
                     bits => list.during(bits as u16, time_ms),
                 });
-                out.push(self.answer(now_ms, verdict, Passage { member_id, ..Passage::default() }));
+                out.push(self.answer(
+                    now_ms,
+                    verdict,
+                    Passage {
+                        member_id,
+                        ..Passage::default()
+                    },
+                ));
             }
             Input::Open => self.open(now_ms),
             Input::List(list) => self.list = Some(list),

@@ -58,10 +58,15 @@ impl Request {
     #[must_use]
     pub fn open(sealed: &[u8], own: &Identity, cluster: &[u8], time_ms: u64) -> Option<Self> {
         let it: PhoneRequest = padded_box::open(&own.curve_secret(), sealed)?;
-        let (pass, body) = (PhonePass::decode(&*it.pass).ok()?, ActionBody::decode(&*it.body).ok()?);
+        let (pass, body) = (
+            PhonePass::decode(&*it.pass).ok()?,
+            ActionBody::decode(&*it.body).ok()?,
+        );
         let key = pass.keys.into_iter().find(|one| one.key == it.key)?;
         let signer = UnparsedPublicKey::new(&ED25519, &it.key);
-        signer.verify(&signing_bytes(&it.body), &it.signature).ok()?;
+        signer
+            .verify(&signing_bytes(&it.body), &it.signature)
+            .ok()?;
         let action = SignedAction {
             body: it.body,
             key: it.key,
@@ -70,9 +75,10 @@ impl Request {
         let payload = &*body.payload;
         let wish = match body.name.as_str() {
             DoorOpen::NAME if key.starts => Wish::Open(DoorOpen::decode(payload).ok()?.machine_id),
-            ToolStart::NAME if key.starts => {
-                Wish::Start(ToolStart::decode(payload).ok()?, session_id(&action_id(&action)))
-            }
+            ToolStart::NAME if key.starts => Wish::Start(
+                ToolStart::decode(payload).ok()?,
+                session_id(&action_id(&action)),
+            ),
             ToolStop::NAME if key.stops => Wish::Stop(ToolStop::decode(payload).ok()?),
             _ => return None,
         };
@@ -93,7 +99,14 @@ impl Request {
 #[cfg(test)]
 impl Request {
     pub(crate) fn for_tests(wish: Wish, member_id: MemberId, digest: Vec<u8>) -> Self {
-        Self { wish, member_id, digest, key: PhoneKey::default(), once: String::new(), expires_at_ms: 0 }
+        Self {
+            wish,
+            member_id,
+            digest,
+            key: PhoneKey::default(),
+            once: String::new(),
+            expires_at_ms: 0,
+        }
     }
 }
 

@@ -16,7 +16,8 @@ mod tests;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use dctrl_proto::v1::{
-    ToolCommand, ToolEvent, ToolList, ToolOrder, ToolReport, ToolSession, ToolTestResult, ToolWiring, WorkshopReport,
+    ToolCommand, ToolEvent, ToolList, ToolOrder, ToolReport, ToolSession, ToolTestResult,
+    ToolWiring, WorkshopReport,
 };
 use dctrl_proto::workshop::DEVICES_MAX;
 use serde::{Deserialize, Serialize};
@@ -159,7 +160,8 @@ impl Workshop {
                 let again = self.saved.ended.iter().cloned();
                 self.out
                     .extend(again.map(|(at_ms, report)| Effect::Report(at_ms, report)));
-                self.out.extend(self.saved.bills.reported().map(Effect::Tell));
+                self.out
+                    .extend(self.saved.bills.reported().map(Effect::Tell));
                 self.found_due_ms = Some(time.now_ms);
                 // A door that still has its devices claims them again.
                 self.saved.at_doors.clear();
@@ -396,7 +398,9 @@ impl Workshop {
                     self.out
                         .push(testing::result(tool_id, &it.id, &plug, result));
                 }
-                controller::Effect::Ended(it) if it.was_on && it.payer.is_some() => self.bill(time, tool_id, &it),
+                controller::Effect::Ended(it) if it.was_on && it.payer.is_some() => {
+                    self.bill(time, tool_id, &it)
+                }
                 controller::Effect::Started(it) if !it.is_test && it.payer.is_none() => {
                     self.out
                         .push(Effect::Report(0, report(ToolEvent::Started, tool_id, &it)));

@@ -1,7 +1,9 @@
 //! What the ledger, the agent and the pages agree on about tools: devices, prices and access lists.
 
 use crate::account::AMOUNT_MAX;
-use crate::v1::{ListedTool, ListedUser, MachineView, Tool, ToolList, ToolPrices, ToolRules, ToolUse};
+use crate::v1::{
+    ListedTool, ListedUser, MachineView, Tool, ToolList, ToolPrices, ToolRules, ToolUse,
+};
 
 /// The most tools of one club. Each has a bit in the masks of a [`ToolList`].
 pub const TOOLS_MAX: usize = u64::BITS as usize;
@@ -89,6 +91,8 @@ impl std::fmt::Display for Device {
         write!(f, "{}:{}", KINDS[self.kind as usize].1, self.name)
     }
 }
+
+impl Eq for crate::v1::WorkshopReport {}
 
 impl ToolUse {
     /// What a tool's meter has measured.
@@ -217,7 +221,12 @@ impl ToolList {
     ///
     /// # Errors
     /// Why it does not.
-    pub fn permit(&self, tool_id: &str, is_meant: impl Fn(&ListedUser) -> bool, time_ms: u64) -> Result<Permit, Refused> {
+    pub fn permit(
+        &self,
+        tool_id: &str,
+        is_meant: impl Fn(&ListedUser) -> bool,
+        time_ms: u64,
+    ) -> Result<Permit, Refused> {
         let mut tools = self.tools.iter().take(TOOLS_MAX).enumerate();
         let (bit, tool) = tools
             .find(|(_, it)| it.id == tool_id && it.is_tested)

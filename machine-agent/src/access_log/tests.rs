@@ -29,7 +29,10 @@ fn tap(time_ms: u64, verdict: Verdict) -> Passage {
 
 fn read(cipher: &TextCipher, reports: &[Report]) -> Vec<Passage> {
     let open = |it: &Report| cipher.open_log(&"front".into(), it.log.as_ref().unwrap());
-    reports.iter().flat_map(|it| open(it).unwrap().passages).collect()
+    reports
+        .iter()
+        .flat_map(|it| open(it).unwrap().passages)
+        .collect()
 }
 
 /// The times and lengths of all that a door reports in a week, and what its club reads in that.

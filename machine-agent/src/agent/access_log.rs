@@ -52,10 +52,15 @@ impl Agent {
         saved.unwrap_or(Ok(())).map_err(AgentError::Memory)
     }
 
+    /// The federation's time, while that answers.
+    pub(super) fn online_ms(&self) -> Option<u64> {
+        let now = clock::now();
+        (self.machine.time_ms(now)).filter(|_| !self.machine.lacks_quorum(now))
+    }
+
     /// Without a network, entries wait for the key that will be the newest then.
     pub(super) fn report_batches(&mut self) -> Result<(), AgentError> {
-        let now = clock::now();
-        let online_ms = (self.machine.time_ms(now)).filter(|_| !self.machine.lacks_quorum(now));
+        let online_ms = self.online_ms();
         self.with_log(|log| online_ms.map(|ms| log.batches(ms)).unwrap_or_default())
     }
 }

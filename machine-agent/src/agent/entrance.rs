@@ -7,12 +7,12 @@ use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{Passage, Verdict};
 
 use super::{Agent, AgentError};
+use crate::clock;
 use crate::door::memory::Memory;
 use crate::door::openings::{Opening, Openings};
 use crate::door::{CONTACT, Doorkeeper, EXIT, Effect, Input, Times};
 use crate::machine::Report;
 use crate::screen::ScreenContext;
-use crate::clock;
 
 /// The name under which the switch is reported.
 const LOCK: &str = "open-to-everyone";
@@ -30,9 +30,7 @@ pub(super) struct Entrance {
 }
 
 impl Entrance {
-    pub(super) fn open(
-        context: &ScreenContext<'_>,
-    ) -> Result<Option<Self>, AgentError> {
+    pub(super) fn open(context: &ScreenContext<'_>) -> Result<Option<Self>, AgentError> {
         let (config, rosters) = (context.config, &context.rosters);
         if !config.is_door() {
             return Ok(None);

@@ -59,7 +59,9 @@ impl Agent {
                 _ => (self.tools.iter()).any(|it| it.workshop.has_pass(&request.digest)),
             };
             if !is_listed {
-                self.phones.waiting.extend(is_fresh.then_some((request, frame)));
+                self.phones
+                    .waiting
+                    .extend(is_fresh.then_some((request, frame)));
             } else if (self.phones.seen.note(&request, time_ms)).map_err(AgentError::Memory)? {
                 match request.wish {
                     Wish::Open(_) => self.at_door(door::Input::Phone(request, is_fresh))?,

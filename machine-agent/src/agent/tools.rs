@@ -162,6 +162,7 @@ impl Agent {
             session_id,
             proof: signed.proof,
             has_room,
+            is_offline: self.online_ms().is_none(),
         };
         let answer = self.step_tools(Input::Fob(reader, fob))?;
         // A fob that nobody has can then be given out, or allowed by a visitor.

@@ -27,9 +27,16 @@ fn request(change: impl FnOnce(&mut Parts)) -> Option<Request> {
         spoil: |_| {},
     };
     change(&mut it);
-    let open = DoorOpen { machine_id: "front".into() };
-    let action = it.signer.sign_action(&it.cluster, [3; 16], it.expires_at_ms, &open);
-    let pass = PhonePass { member_id: "bob".into(), keys: vec![it.key] };
+    let open = DoorOpen {
+        machine_id: "front".into(),
+    };
+    let action = it
+        .signer
+        .sign_action(&it.cluster, [3; 16], it.expires_at_ms, &open);
+    let pass = PhonePass {
+        member_id: "bob".into(),
+        keys: vec![it.key],
+    };
     let mut request = PhoneRequest {
         body: action.body,
         key: action.key,
@@ -68,7 +75,11 @@ fn a_node_cannot_make_up_a_request_or_use_one_that_was_meant_otherwise() {
 #[test]
 fn a_request_counts_once_even_after_a_restart_or_with_another_expiry() {
     let folder = tempfile::tempdir().unwrap();
-    let is_new = |it: Option<Request>| Seen::open(folder.path()).note(&it.unwrap(), NOW_MS).unwrap();
+    let is_new = |it: Option<Request>| {
+        Seen::open(folder.path())
+            .note(&it.unwrap(), NOW_MS)
+            .unwrap()
+    };
     assert!(is_new(request(|_| {})));
     assert!(!is_new(request(|_| {})));
     assert!(!is_new(request(|it| it.expires_at_ms += 1)));

@@ -5,10 +5,11 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use dctrl_proto::calendar::{Day, Zone};
 use dctrl_proto::v1::{
-    ListedTool, ListedUser, MemberId, SiteId, ToolCharge, ToolSession, ToolTotals, ToolUse, ToolUser,
-    WorkshopReport,
+    ListedTool, ListedUser, MemberId, SiteId, ToolCharge, ToolSession, ToolTotals, ToolUse,
+    ToolUser, WorkshopReport,
 };
 use dctrl_proto::workshop::Permit;
+use ring::digest::{SHA256, digest};
 use serde::{Deserialize, Serialize};
 
 use super::controller::Session;
@@ -30,12 +31,14 @@ pub(super) struct Payer {
 /// The sums of the day that is open.
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct Bill {
-    /// That of its first session, which only the club knows. After a crash it is the same again.
+    /// From that of its first session, so that it is the same again after a crash.
     id: String,
     site_id: SiteId,
     day: String,
-    /// What each member owes, and how much of that for keys with limits.
-    costs: BTreeMap<MemberId, (u64, u64)>,
+    /// By member, and by [`ToolCharge::offline_fob_id`] in hexadecimal.
+    costs: BTreeMap<MemberId, BTreeMap<String, u64>>,
+    /// What each member's keys with limits have cost.
+    limited: BTreeMap<MemberId, u64>,
     totals: BTreeMap<String, ToolTotals>,
     users: BTreeSet<(String, MemberId)>,
 }
@@ -55,15 +58,24 @@ impl Bills {
     }
 
     /// Takes up to `minutes` from the free hours of a member's plan, and returns how many it took.
-    fn take_free(&mut self, tool: &ListedTool, user: &ListedUser, month: String, minutes: u32) -> u32 {
+    fn take_free(
+        &mut self,
+        tool: &ListedTool,
+        user: &ListedUser,
+        month: String,
+        minutes: u32,
+    ) -> u32 {
         let Some(free) = tool.free_hours.iter().find(|it| it.plan_id == user.plan_id) else {
             return 0;
         };
         let mut in_clear = tool.free_minutes_used.iter();
         let in_clear = in_clear.find(|it| it.month == month && it.member_id == user.member_id);
         let of_month = self.free_minutes.entry(month).or_default();
-        let used = of_month.entry(format!("{}/{}", tool.id, user.member_id)).or_default();
-        let taken = minutes.min((free.hours * 60).saturating_sub(*used + in_clear.map_or(0, |it| it.minutes)));
+        let used = of_month
+            .entry(format!("{}/{}", tool.id, user.member_id))
+            .or_default();
+        let taken = minutes
+            .min((free.hours * 60).saturating_sub(*used + in_clear.map_or(0, |it| it.minutes)));
         *used += taken;
         while self.free_minutes.len() > 2 {
             self.free_minutes.pop_first();
@@ -76,18 +88,30 @@ impl Bill {
     /// In the order of the ids, which says nothing about who came first.
     fn reports(self) -> impl Iterator<Item = WorkshopReport> {
         let blank = WorkshopReport::default;
-        let charges = self.costs.into_iter().map(move |(member_id, (amount, _))| WorkshopReport {
-            charge: Some(ToolCharge { member_id, amount }),
-            ..blank()
+        let charges = self.costs.into_iter().flat_map(move |(member_id, own)| {
+            own.into_iter().map(move |(fob_id, amount)| WorkshopReport {
+                charge: Some(ToolCharge {
+                    member_id: member_id.clone(),
+                    amount,
+                    offline_fob_id: hex::decode(fob_id).unwrap_or_default(),
+                }),
+                ..blank()
+            })
         });
-        let totals = self.totals.into_iter().map(move |(tool_id, it)| WorkshopReport {
-            totals: Some(ToolTotals { tool_id, ..it }),
-            ..blank()
-        });
-        let users = self.users.into_iter().map(move |(tool_id, member_id)| WorkshopReport {
-            user: Some(ToolUser { tool_id, member_id }),
-            ..blank()
-        });
+        let totals = self
+            .totals
+            .into_iter()
+            .map(move |(tool_id, it)| WorkshopReport {
+                totals: Some(ToolTotals { tool_id, ..it }),
+                ..blank()
+            });
+        let users = self
+            .users
+            .into_iter()
+            .map(move |(tool_id, member_id)| WorkshopReport {
+                user: Some(ToolUser { tool_id, member_id }),
+                ..blank()
+            });
         let all = charges.chain(totals).chain(users).enumerate();
         all.map(move |(number, it)| WorkshopReport {
             id: format!("{}-{number}", self.id),
@@ -113,12 +137,17 @@ impl Payer {
 
 impl Workshop {
     pub(super) fn day(&self, time_ms: u64) -> Day {
-        Zone::parse(&self.list.zone_rule).unwrap_or_default().day(time_ms)
+        Zone::parse(&self.list.zone_rule)
+            .unwrap_or_default()
+            .day(time_ms)
     }
 
     /// A session for somebody whom the list allows to start it.
     pub(super) fn permitted(&self, tool_id: &str, permit: Permit, is_limited: bool) -> Session {
-        let tool = self.list.tool(tool_id).filter(|_| self.list.log_key.is_some());
+        let tool = self
+            .list
+            .tool(tool_id)
+            .filter(|_| self.list.log_key.is_some());
         Session {
             fobs: permit.user.fobs.clone(),
             is_trainer: permit.is_trainer,
@@ -127,7 +156,10 @@ impl Workshop {
                 user: permit.user,
                 is_limited,
                 site_id: self.list.site_id.clone(),
-                tool: ListedTool { bookings: Vec::new(), ..tool.clone() },
+                tool: ListedTool {
+                    bookings: Vec::new(),
+                    ..tool.clone()
+                },
             }),
             ..Session::default()
         }
@@ -136,8 +168,8 @@ impl Workshop {
     /// The members whose keys with limits have used up today's limit.
     #[must_use]
     pub fn spent_ids(&self) -> Vec<MemberId> {
-        let costs = self.saved.bills.open.iter().flat_map(|it| &it.costs);
-        let spent = costs.filter(|(_, (_, limited))| *limited >= self.list.key_limit.max(1));
+        let costs = self.saved.bills.open.iter().flat_map(|it| &it.limited);
+        let spent = costs.filter(|(_, limited)| **limited >= self.list.key_limit.max(1));
         spent.map(|(id, _)| id.clone()).collect()
     }
 
@@ -146,8 +178,14 @@ impl Workshop {
     pub fn running(&self) -> Vec<ToolSession> {
         let sessions = self.saved.tools.values().filter_map(|it| it.session());
         let entry = |it: &Session| {
-            let payer = it.payer.as_ref().filter(|payer| it.was_on && payer.site_id == self.list.site_id)?;
-            Some(ToolSession { is_ending: it.is_ending, ..payer.entry(it) })
+            let payer = it
+                .payer
+                .as_ref()
+                .filter(|payer| it.was_on && payer.site_id == self.list.site_id)?;
+            Some(ToolSession {
+                is_ending: it.is_ending,
+                ..payer.entry(it)
+            })
         };
         sessions.filter_map(entry).collect()
     }
@@ -155,12 +193,24 @@ impl Workshop {
     /// Adds a session that has ended to the day's sums, and to the access log. The controller saves next.
     pub(super) fn bill(&mut self, time: Time, tool_id: &str, session: &Session) {
         // What happened at one club is neither told to the next, nor charged there.
-        let Some(payer) = session.payer.as_ref().filter(|it| it.site_id == self.list.site_id) else {
+        let Some(payer) = session
+            .payer
+            .as_ref()
+            .filter(|it| it.site_id == self.list.site_id)
+        else {
             return;
         };
-        let ended_ms = time.federation_ms.unwrap_or(session.started_ms + session.used_ms);
-        let (month, day) = (self.day(session.started_ms).month(), self.day(ended_ms + EARLY_MS));
-        let (tool, bills) = (self.list.tool(tool_id).unwrap_or(&payer.tool), &mut self.saved.bills);
+        let ended_ms = time
+            .federation_ms
+            .unwrap_or(session.started_ms + session.used_ms);
+        let (month, day) = (
+            self.day(session.started_ms).month(),
+            self.day(ended_ms + EARLY_MS),
+        );
+        let (tool, bills) = (
+            self.list.tool(tool_id).unwrap_or(&payer.tool),
+            &mut self.saved.bills,
+        );
         let seconds = u32::try_from(session.used_ms / 1_000).unwrap_or(u32::MAX);
         let mut used = ToolUse::measured(&tool.name, seconds, session.milliwatt_hours / 1_000);
         let (member_id, mut cost) = (&payer.user.member_id, 0);
@@ -171,14 +221,25 @@ impl Workshop {
                 cost = used.charge(tool.prices.unwrap_or_default(), former, free);
             }
             let bill = bills.open.get_or_insert_with(|| Bill {
-                id: session.id.clone(),
+                id: hex::encode(&digest(&SHA256, session.id.as_bytes()).as_ref()[..8]),
                 site_id: payer.site_id.clone(),
                 day: day.to_string(),
                 ..Bill::default()
             });
             if cost > 0 {
-                let (all, limited) = bill.costs.entry(member_id.clone()).or_default();
-                (*all, *limited) = (*all + cost, *limited + cost * u64::from(payer.is_limited));
+                let fob_id = hex::encode(if session.is_offline {
+                    &session.fob_id[..]
+                } else {
+                    &[]
+                });
+                *bill
+                    .costs
+                    .entry(member_id.clone())
+                    .or_default()
+                    .entry(fob_id)
+                    .or_default() += cost;
+                *bill.limited.entry(member_id.clone()).or_default() +=
+                    cost * u64::from(payer.is_limited);
             }
             let totals = bill.totals.entry(tool.id.clone()).or_default();
             totals.sessions += 1;
@@ -187,7 +248,10 @@ impl Workshop {
             totals.seconds = totals.seconds.saturating_add(seconds);
             totals.watt_hours += used.watt_hours;
             totals.income += cost;
-            bill.users.extend(tool.counts_use.then(|| (tool.id.clone(), member_id.clone())));
+            bill.users.extend(
+                tool.counts_use
+                    .then(|| (tool.id.clone(), member_id.clone())),
+            );
         }
         self.out.push(Effect::Log(ToolSession {
             ended_ms: ended_ms.max(session.started_ms),
@@ -203,7 +267,8 @@ impl Workshop {
         let (Some(open), Some(time_ms)) = (&self.saved.bills.open, time.federation_ms) else {
             return;
         };
-        if open.day == self.day(time_ms + EARLY_MS).to_string() && open.site_id == self.list.site_id {
+        if open.day == self.day(time_ms + EARLY_MS).to_string() && open.site_id == self.list.site_id
+        {
             return;
         }
         let bills = &mut self.saved.bills;

@@ -24,7 +24,7 @@ impl Workshop {
         let Some(time_ms) = time.federation_ms else {
             return;
         };
-        let mut now = Bookings::default();
+        let (mut now, mut told) = (Bookings::default(), Vec::new());
         for tool in &self.list.tools {
             let payer = self.session(&tool.id).and_then(|it| it.payer.as_ref());
             let is_open = |it: &&ListedBooking| {
@@ -32,17 +32,24 @@ impl Workshop {
             };
             for it in tool.bookings.iter().filter(is_open) {
                 let (key, before) = ((tool.id.clone(), it.from_ms), &self.saved.bookings);
-                let owner = (it.user as usize).checked_sub(1).and_then(|at| self.list.users.get(at));
-                let is_here = payer.zip(owner).is_some_and(|(payer, it)| payer.user.member_id == it.member_id);
+                let owner = (it.user as usize)
+                    .checked_sub(1)
+                    .and_then(|at| self.list.users.get(at));
+                let is_here = payer
+                    .zip(owner)
+                    .is_some_and(|(payer, it)| payer.user.member_id == it.member_id);
                 let is_due = time_ms + AHEAD_MS >= it.release_ms;
                 // Whoever has booked may be waiting for somebody else to finish.
                 if before.used.contains(&key) || is_here || (is_due && payer.is_some()) {
                     if is_due && !before.reported.contains(&key) {
-                        self.out.push(Effect::Tell(WorkshopReport {
+                        told.push(Effect::Tell(WorkshopReport {
                             id: "kept".to_owned(),
                             site_id: self.list.site_id.clone(),
                             day: self.day(it.from_ms).to_string(),
-                            kept: Some(KeptBooking { tool_id: tool.id.clone(), from_ms: it.from_ms }),
+                            kept: Some(KeptBooking {
+                                tool_id: tool.id.clone(),
+                                from_ms: it.from_ms,
+                            }),
                             ..WorkshopReport::default()
                         }));
                     }
@@ -51,6 +58,7 @@ impl Workshop {
                 }
             }
         }
+        self.out.append(&mut told);
         if std::mem::replace(&mut self.saved.bookings, now).used != self.saved.bookings.used {
             self.out.push(Effect::Save);
         }

@@ -34,6 +34,8 @@ pub struct Session {
     pub fob_id: Vec<u8>,
     /// That fob's signature for this session.
     pub proof: Vec<u8>,
+    /// The agent had no network then, so that fob may have been blocked already.
+    pub is_offline: bool,
     /// All fobs of its user, as in a list.
     pub fobs: Vec<u8>,
     /// Missing if it is reported in clear, for the ledger to bill.

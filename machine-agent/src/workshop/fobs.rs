@@ -29,6 +29,8 @@ pub struct Fob {
     pub proof: Vec<u8>,
     /// Whether the agent has room for the reports of another session.
     pub has_room: bool,
+    /// Whether the agent cannot hear of new lists.
+    pub is_offline: bool,
 }
 
 /// What a fob did.
@@ -102,7 +104,10 @@ impl Workshop {
         };
         let Some(session) = self.session(&id) else {
             let time_ms = time.federation_ms.ok_or(Refused::ListTooOld);
-            return match time_ms.and_then(|time_ms| self.list.permit(&id, |it| is_listed(&it.fobs, &fob.id), time_ms)) {
+            return match time_ms.and_then(|time_ms| {
+                self.list
+                    .permit(&id, |it| is_listed(&it.fobs, &fob.id), time_ms)
+            }) {
                 Ok(permit) => self.start_by_fob(time, &id, fob, permit),
                 Err(why) => Answer::Refused(why),
             };
@@ -135,6 +140,7 @@ impl Workshop {
             id: fob.session_id.clone(),
             fob_id: fob.id.clone(),
             proof: fob.proof.clone(),
+            is_offline: fob.is_offline,
             ..self.permitted(tool_id, permit, false)
         };
         match fob.has_room && self.start(time, tool_id, session) {

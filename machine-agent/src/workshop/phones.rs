@@ -11,7 +11,11 @@ impl Workshop {
     /// end that even after losing the right to the tool.
     #[must_use]
     pub fn has_pass(&self, digest: &[u8]) -> bool {
-        let payers = self.saved.tools.values().filter_map(|it| it.session()?.payer.as_ref());
+        let payers = self
+            .saved
+            .tools
+            .values()
+            .filter_map(|it| it.session()?.payer.as_ref());
         let mut users = self.list.users.iter().chain(payers.map(|it| &it.user));
         users.any(|it| it.phones == digest)
     }
@@ -21,11 +25,17 @@ impl Workshop {
         match &request.wish {
             Wish::Start(asked, id) => {
                 let (tool_id, key) = (&asked.tool_id, &request.key);
-                let may_pay = key.pays && !(key.is_limited && self.spent_ids().contains(&request.member_id));
-                let tool = self.list.tool(tool_id).filter(|it| it.by_phone && self.list.log_key.is_some());
-                let is_allowed = tool.is_some_and(|it| may_pay || it.prices.unwrap_or_default().is_free());
+                let may_pay =
+                    key.pays && !(key.is_limited && self.spent_ids().contains(&request.member_id));
+                let tool = self
+                    .list
+                    .tool(tool_id)
+                    .filter(|it| it.by_phone && self.list.log_key.is_some());
+                let is_allowed =
+                    tool.is_some_and(|it| may_pay || it.prices.unwrap_or_default().is_free());
                 let time_ms = time.federation_ms.filter(|_| is_allowed);
-                if let Some(Ok(permit)) = time_ms.map(|ms| self.list.permit(tool_id, is_meant, ms)) {
+                if let Some(Ok(permit)) = time_ms.map(|ms| self.list.permit(tool_id, is_meant, ms))
+                {
                     let session = Session {
                         id: id.clone(),
                         ..self.permitted(tool_id, permit, key.is_limited)
@@ -38,9 +48,15 @@ impl Workshop {
                     return;
                 };
                 let session = tool.session().filter(|it| it.id == asked.session_id);
-                let is_own = |it: &Session| it.payer.iter().any(|it| it.user.member_id == request.member_id);
-                let is_maintainer = |it: &ListedUser| is_meant(it) && self.list.is_maintainer(&asked.tool_id, it);
-                let ends_any = tool.wiring.busy_watts > 0 && self.list.users.iter().any(is_maintainer);
+                let is_own = |it: &Session| {
+                    it.payer
+                        .iter()
+                        .any(|it| it.user.member_id == request.member_id)
+                };
+                let is_maintainer =
+                    |it: &ListedUser| is_meant(it) && self.list.is_maintainer(&asked.tool_id, it);
+                let ends_any =
+                    tool.wiring.busy_watts > 0 && self.list.users.iter().any(is_maintainer);
                 if session.is_some_and(|it| is_own(it) || ends_any) {
                     self.stop(time, &asked.tool_id);
                 }

@@ -51,6 +51,7 @@ struct Rig {
     now_ms: u64,
     on: BTreeSet<String>,
     is_working: bool,
+    is_offline: bool,
     restores_relay: bool,
     has_no_meter: bool,
     reports: Vec<ToolReport>,
@@ -123,6 +124,7 @@ impl Rig {
             session_id: session_id.unwrap_or(self.now_ms.to_string()),
             proof: vec![fob],
             has_room: true,
+            is_offline: self.is_offline,
         };
         self.feed(Input::Fob(READER.into(), fob));
         self.answer.take()
@@ -152,6 +154,7 @@ impl Rig {
 fn the_list_decides_who_starts_a_tool() {
     fn booked(it: &mut ListedTool) {
         it.bookings.push(ListedBooking {
+            release_ms: 0,
             from_ms: 0,
             until_ms: 60_000,
             user: 1,

@@ -16,8 +16,8 @@ use dctrl_proto::{
     action::Payload,
     receipt::{receipt_digest, receipts_digest},
     v1::{
-        BlockPayload, BusBody, GetActionRequest, MachineRelay, Receipt, ReceiptProof, Stage, SubmitReply,
-        bus_body::Event,
+        BlockPayload, BusBody, GetActionRequest, MachineRelay, Receipt, ReceiptProof, Stage,
+        SubmitReply, bus_body::Event,
     },
 };
 use dctrl_store::Snapshot;

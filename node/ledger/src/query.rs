@@ -19,15 +19,17 @@ pub use crate::club::clubs::query::*;
 pub use crate::club::contracts::query::*;
 pub use crate::club::directory::{DirectoryEntry, directory, members_changed};
 pub use crate::club::doors::access_log::{ENTRIES_MAX, access_log, fob_readers_at};
-pub use crate::club::doors::sealed_log::{encrypts, is_still_shown, 
-    loggers_of_clubs, log_batches, log_key, next_log_keys, settle_entries,
+pub use crate::club::doors::sealed_log::{
+    encrypts, is_still_shown, log_batches, log_key, loggers_of_clubs, next_log_keys, settle_entries,
 };
-pub use crate::club::doors::shown::{note_door_entries, restore_batches, shown_entries, shown_sessions};
-pub use crate::club::phones::relay::*;
+pub use crate::club::doors::shown::{
+    note_door_entries, restore_batches, shown_entries, shown_sessions,
+};
 pub use crate::club::dues::invoices::{invoice_to_bill, invoices_to_bill};
 pub use crate::club::fobs::lost_blocks::fobs_missing_at_doors;
 pub use crate::club::fobs::query::fobs;
 pub use crate::club::member_records::query::*;
+pub use crate::club::phones::relay::*;
 pub use crate::club::reports::report;
 pub use crate::club::reports::sums::{prepare_reports, restore_sums, saved_sums};
 pub use crate::club::space::public_space;

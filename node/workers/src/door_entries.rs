@@ -50,11 +50,17 @@ impl DoorEntryWorker {
 fn shown(state: &dyn StateRead) -> Shown {
     let mut all = Shown::new();
     for (site_id, it) in query::shown_entries(state, None) {
-        all.entry((it.machine_id.clone(), site_id)).or_default().passages.push(it);
+        all.entry((it.machine_id.clone(), site_id))
+            .or_default()
+            .passages
+            .push(it);
     }
     for (id, it) in query::shown_sessions(state, now_ms(), None) {
         if it.ended_ms > 0 {
-            all.entry((id, it.site_id.clone())).or_default().sessions.push(it);
+            all.entry((id, it.site_id.clone()))
+                .or_default()
+                .sessions
+                .push(it);
         }
     }
     all

@@ -11,6 +11,7 @@ use std::{
 
 use anyhow::{Context, Result};
 use dctrl_agent::mqtt::setup;
+use dctrl_proto::v1::{PassageList, ToolSession};
 use serde_json::{Value, json};
 
 use crate::{
@@ -157,6 +158,18 @@ pub async fn records(federation: &Federation, topic: &str) -> Result<Vec<Value>>
     let record = |line| Ok(serde_json::from_str::<Value>(line)?[&name].take());
     let all = printed.lines().map(record).collect::<Result<Vec<_>>>()?;
     Ok(all.into_iter().filter(Value::is_object).collect())
+}
+
+/// The sessions that an agent has encrypted, as the first node shows them to the operator.
+///
+/// # Errors
+/// If the node does not answer.
+pub async fn sessions(federation: &Federation, machine_id: &str) -> Result<Vec<ToolSession>> {
+    let log = federation
+        .cli()
+        .line(&format!("doors log {machine_id}"))
+        .await?;
+    Ok(serde_json::from_value::<PassageList>(log)?.sessions)
 }
 
 /// Founds a club at a site, with balances in euros and the fob key `SITE.key`.

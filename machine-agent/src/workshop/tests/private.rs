@@ -19,7 +19,10 @@ fn private(change: impl FnOnce(&mut ToolList)) -> Input {
     };
     let tool = &mut list.tools[0];
     (tool.ends_ms, tool.by_phone) = (u64::MAX, true);
-    tool.prices = Some(ToolPrices { per_hour: 60, ..ToolPrices::default() });
+    tool.prices = Some(ToolPrices {
+        per_hour: 60,
+        ..ToolPrices::default()
+    });
     change(&mut list);
     Input::List(list)
 }
@@ -53,13 +56,17 @@ impl Rig {
 
     fn restart(&mut self) {
         let saved = serde_json::to_vec(self.workshop.saved()).unwrap();
-        let (saved, list) = (serde_json::from_slice(&saved).unwrap(), self.workshop.list().clone());
+        let (saved, list) = (
+            serde_json::from_slice(&saved).unwrap(),
+            self.workshop.list().clone(),
+        );
         self.workshop = Workshop::new(self.now_ms, saved, list, BTreeSet::new());
     }
 
     /// Returns whether the laser is on afterwards.
     fn phone(&mut self, member: u8, wish: Wish, change: impl FnOnce(&mut PhoneKey)) -> bool {
-        let mut request = Request::for_tests(wish, format!("member-{member}").into(), vec![member; 16]);
+        let mut request =
+            Request::for_tests(wish, format!("member-{member}").into(), vec![member; 16]);
         request.key.pays = true;
         change(&mut request.key);
         self.wait(3);
@@ -75,11 +82,19 @@ impl Rig {
 }
 
 fn start() -> Wish {
-    Wish::Start(ToolStart { tool_id: "laser".into() }, "s1".into())
+    Wish::Start(
+        ToolStart {
+            tool_id: "laser".into(),
+        },
+        "s1".into(),
+    )
 }
 
 fn stop(id: &str) -> Wish {
-    Wish::Stop(ToolStop { tool_id: "laser".into(), session_id: id.into() })
+    Wish::Stop(ToolStop {
+        tool_id: "laser".into(),
+        session_id: id.into(),
+    })
 }
 
 /// All that other nodes get to see of a week, with its time, but for ids that are random.
@@ -91,7 +106,11 @@ fn week(seed: u64) -> Vec<(u64, String)> {
     for slot in 0..=7 * 24 * 12 {
         let (time_ms, day) = (slot * 5 * MINUTE, slot / 288);
         rig.skip_to(time_ms);
-        for it in log.batches(DAY + time_ms).into_iter().map(|it| it.log.unwrap()) {
+        for it in log
+            .batches(DAY + time_ms)
+            .into_iter()
+            .map(|it| it.log.unwrap())
+        {
             read += cipher.open_log(&"shop".into(), &it).unwrap().sessions.len();
             seen.push((time_ms, it.sealed.len().to_string()));
         }
@@ -106,8 +125,20 @@ fn week(seed: u64) -> Vec<(u64, String)> {
         rig.logged.drain(..).for_each(|it| log.add_session(it));
     }
     assert_eq!(read, 14);
-    assert!(rig.reports.iter().all(|it| it.event() == ToolEvent::Devices));
-    assert_eq!(rig.charges()[..4], [("member-1", 2), ("member-2", 3), ("member-1", 3), ("member-2", 1)]);
+    assert!(
+        rig.reports
+            .iter()
+            .all(|it| it.event() == ToolEvent::Devices)
+    );
+    assert_eq!(
+        rig.charges()[..4],
+        [
+            ("member-1", 2),
+            ("member-2", 3),
+            ("member-1", 3),
+            ("member-2", 1)
+        ]
+    );
     for (time_ms, mut it) in rig.told {
         it.id.clear();
         // The rig's clock and the plug's polls are out of step by some seconds.
@@ -131,9 +162,19 @@ fn a_day_is_charged_at_the_lower_price_less_free_hours_before_the_clubs_midnight
         move |list: &mut ToolList| {
             (list.zone_rule, list.users[0].plan_id) = ("CET-1".into(), "full".into());
             let tool = &mut list.tools[0];
-            tool.prices = Some(ToolPrices { per_hour, ..ToolPrices::default() });
-            tool.free_hours = vec![FreeHours { plan_id: "full".into(), hours: 1 }];
-            tool.free_minutes_used = vec![FreeMinutes { month: "1970-01".into(), member_id: "member-1".into(), minutes: 55 }];
+            tool.prices = Some(ToolPrices {
+                per_hour,
+                ..ToolPrices::default()
+            });
+            tool.free_hours = vec![FreeHours {
+                plan_id: "full".into(),
+                hours: 1,
+            }];
+            tool.free_minutes_used = vec![FreeMinutes {
+                month: "1970-01".into(),
+                member_id: "member-1".into(),
+                minutes: 55,
+            }];
         }
     };
     let mut rig = rig(terms(60));
@@ -142,13 +183,19 @@ fn a_day_is_charged_at_the_lower_price_less_free_hours_before_the_clubs_midnight
     rig.tap(1);
     rig.feed(private(terms(600)));
     rig.work(1, 4);
+    rig.is_offline = true;
     rig.session(2, 1);
-    assert_eq!(Vec::from_iter(rig.logged.iter().map(|it| it.cost)), [0, 2, 10]);
+    assert_eq!(
+        Vec::from_iter(rig.logged.iter().map(|it| it.cost)),
+        [0, 2, 10]
+    );
     rig.skip_to(DAY - 66 * MINUTE);
     assert_eq!(rig.told, []);
     rig.skip_to(DAY - 65 * MINUTE);
     assert_eq!(rig.charges(), [("member-1", 2), ("member-2", 10)]);
     let told = std::mem::take(&mut rig.told);
+    let fobs = [0, 1].map(|at| told[at].1.charge.clone().unwrap().offline_fob_id);
+    assert_eq!(fobs, [vec![], vec![2; 32]]);
     rig.feed(Input::Reset);
     assert_eq!((told[0].1.day.as_str(), &rig.told), ("1970-01-01", &told));
 }
@@ -178,7 +225,12 @@ fn a_phone_starts_what_its_key_may_pay_for_and_ends_only_its_own_session() {
 #[test]
 fn a_booking_is_reported_as_kept_at_a_fixed_time_if_its_owner_has_come() {
     let kept_ms = |comes_ms: Option<u64>| {
-        let booking = ListedBooking { from_ms: 10 * MINUTE, until_ms: 70 * MINUTE, user: 1, release_ms: 30 * MINUTE };
+        let booking = ListedBooking {
+            from_ms: 10 * MINUTE,
+            until_ms: 70 * MINUTE,
+            user: 1,
+            release_ms: 30 * MINUTE,
+        };
         let mut rig = rig(|it| it.tools[0].bookings = vec![booking]);
         if let Some(time_ms) = comes_ms {
             rig.skip_to(time_ms);
@@ -187,7 +239,11 @@ fn a_booking_is_reported_as_kept_at_a_fixed_time_if_its_owner_has_come() {
         }
         rig.skip_to(28 * MINUTE);
         rig.wait(600);
-        Vec::from_iter(rig.told.iter().map(|(time_ms, it)| (*time_ms, it.kept.clone().unwrap().from_ms)))
+        Vec::from_iter(
+            rig.told
+                .iter()
+                .map(|(time_ms, it)| (*time_ms, it.kept.clone().unwrap().from_ms)),
+        )
     };
     for minute in [11, 20] {
         assert_eq!(kept_ms(Some(minute * MINUTE)), [(29 * MINUTE, 10 * MINUTE)]);

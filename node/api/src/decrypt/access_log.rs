@@ -5,7 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::query::{self, ENTRIES_MAX};
-use dctrl_proto::v1::{DoorEntries, Fob, LogBatch, MachineId, MemberId, Passage, SiteId, Tool, ToolSession};
+use dctrl_proto::v1::bus_body::Event;
+use dctrl_proto::v1::{
+    BusBody, DoorEntries, Fob, LogBatch, MachineId, MemberId, Passage, SiteId, Tool, ToolSession,
+};
 
 use super::Decryptor;
 
@@ -66,7 +69,11 @@ impl Decryptor<'_> {
         let (state, now_ms, mut all) = (self.state, now_ms(), BTreeMap::new());
         let mut add = |it: ToolSession, club_id: Option<&SiteId>| {
             // Erasure leaves a session alone that is still to be paid for.
-            let time_ms = if it.ended_ms == 0 { now_ms } else { it.ended_ms };
+            let time_ms = if it.ended_ms == 0 {
+                now_ms
+            } else {
+                it.ended_ms
+            };
             if query::is_still_shown(state, &it.site_id, now_ms, (&it.member_id, time_ms))
                 && (self.viewer.reads_log(state, &it.site_id, club_id)
                     || self.viewer.has_made(state, &it.site_id, &it.member_id))
@@ -80,14 +87,36 @@ impl Decryptor<'_> {
         for batch in query::log_batches(state, machine_id) {
             let (club_id, entries) = self.opened(&batch).unwrap_or_default();
             for it in entries.sessions {
-                let (site_id, latest_ms) = (batch.site_id.clone(), batch.time_ms + CLOCK_AHEAD_MS_MAX);
+                let (site_id, latest_ms) =
+                    (batch.site_id.clone(), batch.time_ms + CLOCK_AHEAD_MS_MAX);
                 let ended_ms = it.ended_ms.clamp(1, latest_ms);
-                add(ToolSession { site_id, ended_ms, ..it }, Some(&club_id));
+                add(
+                    ToolSession {
+                        site_id,
+                        ended_ms,
+                        ..it
+                    },
+                    Some(&club_id),
+                );
             }
         }
         let mut all = Vec::from_iter(all.into_values());
         all.sort_by_key(|it| Reverse(it.started_ms));
         all
+    }
+
+    /// One member's, as records.
+    pub(crate) fn sessions_of(&self, member_id: &MemberId) -> Vec<BusBody> {
+        let own = self
+            .sessions(None)
+            .into_iter()
+            .filter(|it| it.member_id == *member_id);
+        let record = |it| BusBody {
+            topic: "tool-session".to_owned(),
+            event: Some(Event::ToolSession(it)),
+            ..BusBody::default()
+        };
+        own.map(record).collect()
     }
 
     /// Those whose keys, like `site/member/id`, begin with one of these.

@@ -9,7 +9,7 @@ use dctrl_ledger::query::{self, ClearText};
 use dctrl_ledger::{StateRead, audience, personal, records};
 use dctrl_proto::text::{self, Encrypted};
 use dctrl_proto::v1::{
-    BusBody, ContractVersion, DataKeeper, DecryptTextsReply, DecryptTextsRequest, EncryptTextsReply,
+    ContractVersion, DataKeeper, DecryptTextsReply, DecryptTextsRequest, EncryptTextsReply,
     EncryptTextsRequest, EncryptedRow, GetPersonalDataRequest, MemberId, MembershipView,
     PersonalData, Refusal, RefusalCode, SiteId, TextKeyAdd, bus_body::Event,
 };
@@ -285,12 +285,7 @@ impl Service {
             }];
             wish.grant(snapshot, &mut view)?;
             data.access_log.extend(decryptor.entries_of(&id));
-            let sessions = decryptor.sessions(None).into_iter();
-            data.records.extend(sessions.filter(|it| it.member_id == id).map(|it| BusBody {
-                topic: "tool-session".to_owned(),
-                event: Some(Event::ToolSession(it)),
-                ..BusBody::default()
-            }));
+            data.records.extend(decryptor.sessions_of(&id));
             query::hide_hidden_fields(snapshot, &caller, &mut data.changes);
             data.addressees = wish.addressees(snapshot, &id)?.into_values().collect();
             data.changes.extend(wish.history(snapshot, &id)?.concat());

@@ -72,17 +72,22 @@ mod tests {
             ..Passage::default()
         };
         let front = MachineId::from("f".repeat(32));
-        let [none, some, many] =
-            [0, 20, 200].map(|count| {
-                let all = DoorEntries { machine_id: front.clone(), passages: vec![longest.clone(); count], ..DoorEntries::default() };
-                seal(&key, &all).unwrap()
-            });
+        let [none, some, many] = [0, 20, 200].map(|count| {
+            let all = DoorEntries {
+                machine_id: front.clone(),
+                passages: vec![longest.clone(); count],
+                ..DoorEntries::default()
+            };
+            seal(&key, &all).unwrap()
+        });
         assert_eq!(none[0].sealed.len(), some[0].sealed.len());
         assert!(
             many.iter()
                 .all(|it| it.sealed.len() <= SEALED_LOG_BYTES_MAX)
         );
-        let opened = many.iter().map(|it| cipher.open_log(&front, it).unwrap().passages);
+        let opened = many
+            .iter()
+            .map(|it| cipher.open_log(&front, it).unwrap().passages);
         assert_eq!(opened.flatten().filter(|it| *it == longest).count(), 200);
         assert_eq!(cipher.open_log(&"back".into(), &some[0]), None);
         assert_eq!(

@@ -39,7 +39,11 @@ impl Admission {
         if query::stand_in(state, &id).is_some() {
             return Ok(taken);
         }
-        let Some(node) = self.identity.as_ref().filter(|_| refusal.rule == NEEDS_RELAY) else {
+        let Some(node) = self
+            .identity
+            .as_ref()
+            .filter(|_| refusal.rule == NEEDS_RELAY)
+        else {
             return Err(refusal);
         };
         let relay = query::relay(state, now_ms, &node.curve_public(), action)?;

@@ -38,7 +38,11 @@ pub(crate) use actions::set::QUOTA;
 pub(crate) static FEATURE: Feature = Feature {
     name: "doors",
     tables: &[
-        &[machine_records::DOORS, access_log::LOG.table, phone_list::TABLE],
+        &[
+            machine_records::DOORS,
+            access_log::LOG.table,
+            phone_list::TABLE,
+        ],
         retention::TABLES,
         lists::TABLES,
         reviews::TABLES,

@@ -30,7 +30,10 @@ pub(crate) static FEATURE: Feature = Feature {
 
 /// The keys that a machine can check, with their limits.
 fn keys(member: &Member) -> Vec<(Vec<u8>, Option<KeyLimits>)> {
-    let more = member.keys.iter().filter(|it| it.kind() == KeyKind::Ed25519);
+    let more = member
+        .keys
+        .iter()
+        .filter(|it| it.kind() == KeyKind::Ed25519);
     let all = [&member.key].into_iter().chain(more.map(|it| &it.key));
     all.filter(|key| !key.is_empty())
         .map(|key| (key.clone(), caller::limits(member, key)))

@@ -3,8 +3,7 @@
 use dctrl_proto::site::{Permission, is_admin_role, permits};
 use dctrl_proto::text::Encrypted;
 use dctrl_proto::v1::{
-    CredentialOrigin, MemberId, Membership, SiteId, SiteMember, TextKey, TextKeyKind,
-    TextReaders,
+    CredentialOrigin, MemberId, Membership, SiteId, SiteMember, TextKey, TextKeyKind, TextReaders,
 };
 
 use crate::StateRead;

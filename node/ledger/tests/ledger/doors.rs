@@ -1,8 +1,9 @@
 //! Doors. After each block the audit compares every list with who may enter.
 
 mod hours;
+mod phones;
 mod recovery;
-mod sealed_log;
+pub(crate) mod sealed_log;
 
 pub(crate) use hours::hours_actions;
 

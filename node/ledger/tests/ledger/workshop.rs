@@ -3,6 +3,7 @@
 
 mod bookings;
 mod bounds;
+mod daily;
 mod sessions;
 mod trainings;
 mod visitors;
@@ -199,7 +200,11 @@ impl Shop {
         self.all.wait(1_000);
         self.beat();
         self.list()
-            .permit(&self.tool_id, |it| dctrl_proto::door::is_listed(&it.fobs, &tap(fob).id()), self.all.now_ms)
+            .permit(
+                &self.tool_id,
+                |it| dctrl_proto::door::is_listed(&it.fobs, &tap(fob).id()),
+                self.all.now_ms,
+            )
             .map(drop)
     }
 

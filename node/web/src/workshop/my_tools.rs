@@ -66,6 +66,7 @@ pub(super) fn sessions(mut all: Vec<ToolSession>, zone: impl Fn(&SiteId) -> Zone
                     (workshop::used(&it.used.clone().unwrap_or_default()))
                     small {
                         (date::local(it.started_ms, &zone(&it.site_id)))
+                        @if let Some(prices) = it.used.as_ref().and_then(|used| workshop::charged_at(used, &it.currency)) { " · " (prices) }
                         @if it.entry_number > 0 { " · " a href={"/me/balance/" (it.site_id) "/" (it.entry_number)} { (t!("membership-receipt")) } }
                     }
                 }

@@ -7,6 +7,7 @@ mod phone;
 use std::{fs, path::PathBuf};
 
 use anyhow::{Context, Result, ensure};
+use dctrl_client::subscriber::sealed;
 use dctrl_proto::calendar::Zone;
 use serde_json::{Value, json};
 
@@ -21,7 +22,7 @@ use crate::{
     process::Process,
     trace::now_ms,
     wait::until,
-    workshop::{Broker, Device, found_club, records, start_agent, submit},
+    workshop::{Broker, Device, found_club, records, sessions, start_agent, submit},
 };
 use phone::Phone;
 
@@ -112,8 +113,30 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     .await?;
     joerg.locks("Die Absaugung pfeift.").await?;
 
+    story.step("The day ends, and each member's sessions are charged together");
+    end_day(federation, &mut shop).await?;
+    alice.sees_charge("1.50").await?;
+
     story.step("The board reads the report");
     conclude(federation, &board, &shop).await
+}
+
+/// Makes the agent's open day an earlier one.
+async fn end_day(federation: &Federation, shop: &mut Shop) -> Result<()> {
+    shop.agent = None;
+    let file = federation.machine_dir("shop").join("journal/tool-sessions");
+    let mut saved: Value = sealed::open(&fs::read(&file)?).context("nothing is saved")?;
+    if let Some(open) = saved["bills"]["open"].as_object_mut() {
+        open["day"] = Zone::default().day(now_ms()).plus(-1).to_string().into();
+    }
+    fs::write(file, sealed::seal(&saved)?)?;
+    shop.agent = Some(start_agent(federation, &shop.settings)?);
+    until(LIMIT, "the day's sums", async || {
+        let months = records(federation, "tool-month").await?;
+        let income: u64 = months.iter().filter_map(|it| it["income"].as_u64()).sum();
+        Ok((income == 475).then_some(()))
+    })
+    .await
 }
 
 async fn conclude(federation: &Federation, board: &Browser<'_>, shop: &Shop) -> Result<Value> {
@@ -133,8 +156,14 @@ async fn conclude(federation: &Federation, board: &Browser<'_>, shop: &Shop) -> 
         (starts, cuts) == (5, 0),
         "{starts} starts, of which {cuts} were cut off"
     );
-    let sessions = records(federation, "tool-session").await?;
-    let mut costs = Vec::from_iter(sessions.iter().filter_map(|it| it["cost"].as_u64()));
+    let sessions = sessions(federation, "shop-computer").await?;
+    for it in sessions.iter().filter(|it| it.cost > 0) {
+        ensure!(
+            !federation.has_on_disk(0, it.id.as_bytes())?,
+            "the ledger has {it:?}"
+        );
+    }
+    let mut costs = Vec::from_iter(sessions.iter().map(|it| it.cost));
     costs.sort_unstable();
     ensure!(costs == [0, 125, 150, 200], "the sessions cost {costs:?}");
     Ok(

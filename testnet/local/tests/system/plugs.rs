@@ -6,7 +6,7 @@ use std::{fs, io::Write};
 use anyhow::{Result, ensure};
 use dctrl_testnet::{
     Options, Process, prints, run, until,
-    workshop::{Broker, Device, add_tool, fit, found_club, records, start_agent},
+    workshop::{Broker, Device, add_tool, fit, found_club, records, sessions, start_agent},
 };
 
 use crate::stage::{STEP_LIMIT, Stage};
@@ -139,10 +139,10 @@ async fn through_mosquitto_one_agent_serves_both_shellys_a_door_and_home_assista
         ends_after_two_watt_hours(tool, reader).await?;
     }
     until(STEP_LIMIT, "both sessions", async || {
-        let sessions = records(&stage, "tool-session").await?;
+        let sessions = sessions(&stage, "shop").await?;
         Ok((sessions
             .iter()
-            .filter(|it| it["used"]["watt_hours"] == 2)
+            .filter(|it| it.used.iter().any(|it| it.watt_hours == 2))
             .count()
             == 2)
             .then_some(()))
@@ -210,7 +210,14 @@ async fn a_latching_circuit_gets_one_pulse_to_start_and_none_while_it_works_or_a
     .await?;
     follows(&[17, 27, 17]).await?;
     say(&sensors, "busy 1")?;
-    let running = async || anyhow::Ok(records(&stage, "tool").await?[0]["session_id"] != "");
+    let running = async || {
+        anyhow::Ok(
+            sessions(&stage, "shop")
+                .await?
+                .iter()
+                .any(|it| it.ended_ms == 0),
+        )
+    };
     until(STEP_LIMIT, "the session", async || {
         Ok(running().await?.then_some(()))
     })

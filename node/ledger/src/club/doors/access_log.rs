@@ -178,5 +178,6 @@ pub fn access_log(
     Ok(PassageList {
         height: tables::meta(state).height,
         passages,
+        sessions: Vec::new(),
     })
 }

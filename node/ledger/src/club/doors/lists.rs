@@ -174,7 +174,12 @@ pub(super) fn update_entry(scope: &mut Scope<'_>, at: &Entrance, fob_id: &[u8]) 
 }
 
 /// Writes or deletes a row of a door's list, and has the door told if that is news.
-pub(super) fn set_entry(scope: &mut Scope<'_>, at: &Entrance, key: Vec<u8>, right: Option<Vec<u8>>) {
+pub(super) fn set_entry(
+    scope: &mut Scope<'_>,
+    at: &Entrance,
+    key: Vec<u8>,
+    right: Option<Vec<u8>>,
+) {
     match (right, scope.get(&key)) {
         (right, listed) if right == listed => return,
         (Some(right), _) => scope.put_bytes(key, &right),
@@ -391,7 +396,8 @@ pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
             ))
         });
         let is_right = right.eq(tables::walk(state, &pass(&at.door, &[])))
-            && (!Change::UseStaysPrivate.is_in(protocol_version) || phone_list::is_right(state, &at));
+            && (!Change::UseStaysPrivate.is_in(protocol_version)
+                || phone_list::is_right(state, &at));
         found.expect(is_right, || {
             format!("The list of door {} is wrong.", at.machine.id)
         });

@@ -8,9 +8,9 @@ use super::{Entrance, lists};
 use crate::StateRead;
 use crate::club::phones;
 use crate::core::keys::text;
-use crate::identity::members::keys::MEMBERS;
 use crate::core::scope::Scope;
 use crate::core::tables;
+use crate::identity::members::keys::MEMBERS;
 
 /// By door and member: the digest of their pass.
 pub(super) const TABLE: &[u8] = b"door-phone/";
@@ -20,11 +20,19 @@ pub(super) fn key(door: &Door, member_id: &MemberId) -> Vec<u8> {
 }
 
 /// A member's encoded pass. A key with limits opens the door only as it would for a plain member.
-pub(in crate::club) fn pass(state: &dyn StateRead, at: &Entrance, id: &MemberId) -> Option<Vec<u8>> {
+pub(in crate::club) fn pass(
+    state: &dyn StateRead,
+    at: &Entrance,
+    id: &MemberId,
+) -> Option<Vec<u8>> {
     let own = at.door.by_phone.then(|| at.for_member(state, id).ok())??;
     let plain = at.as_plain_member(state, id).ok();
     phones::pass(state, id, |_, _, limits| {
-        let times = if limits.is_none_or(|it| it.desk) { Some(own) } else { plain };
+        let times = if limits.is_none_or(|it| it.desk) {
+            Some(own)
+        } else {
+            plain
+        };
         PhoneKey {
             starts: times.is_some() && phones::may_sign::<DoorOpen>(limits),
             hours: match times {
@@ -46,7 +54,10 @@ pub(super) fn update(scope: &mut Scope<'_>, at: &Entrance, id: &MemberId) {
 /// Whether a door has the entries of exactly those who may open it.
 pub(super) fn is_right(state: &dyn StateRead, at: &Entrance) -> bool {
     let right = tables::rows(state, MEMBERS).filter_map(|it: Member| {
-        Some((key(&at.door, &it.id), phones::digest(pass(state, at, &it.id))?))
+        Some((
+            key(&at.door, &it.id),
+            phones::digest(pass(state, at, &it.id))?,
+        ))
     });
     right.eq(tables::walk(state, &key(&at.door, &MemberId::NONE)))
 }

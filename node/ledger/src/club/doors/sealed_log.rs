@@ -8,16 +8,16 @@ use std::collections::BTreeSet;
 use dctrl_proto::door::SEALED_LOG_BYTES_MAX;
 use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
-    Club, Door, LogBatch, LogKey, Machine, MachineId, MemberId, Passage, SealedLog, SiteId, TextKeyKind, ToolAgent,
-    Verdict,
+    Club, Door, LogBatch, LogKey, Machine, MachineId, MemberId, Passage, SealedLog, SiteId,
+    TextKeyKind, ToolAgent, Verdict,
 };
 
 use super::{access_log, lists, reviews, shown};
 use crate::StateRead;
 use crate::club::fobs;
-use crate::core::keys::text;
 use crate::core::deadlines::Queue;
 use crate::core::feature::Feature;
+use crate::core::keys::text;
 use crate::core::migration::Migration;
 use crate::core::money::HOUR_MS;
 use crate::core::ring::Ring;
@@ -186,9 +186,12 @@ pub fn log_key(state: &dyn StateRead, site_id: &SiteId) -> Option<LogKey> {
 /// All doors and workshops' agents.
 fn loggers(state: &dyn StateRead) -> Vec<Machine> {
     let doors = tables::rows(state, machine_records::DOORS).map(|it: Door| it.machine_id);
-    let agents = tables::rows(state, machine_records::TOOL_AGENTS).map(|it: ToolAgent| it.machine_id);
+    let agents =
+        tables::rows(state, machine_records::TOOL_AGENTS).map(|it: ToolAgent| it.machine_id);
     let ids = BTreeSet::from_iter(doors.chain(agents));
-    ids.iter().filter_map(|id| machine_records::find(state, id).ok()).collect()
+    ids.iter()
+        .filter_map(|id| machine_records::find(state, id).ok())
+        .collect()
 }
 
 /// The doors and workshops' agents of the clubs at or above these sites.

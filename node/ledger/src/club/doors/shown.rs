@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use dctrl_proto::v1::{
-    DoorEntries, LogBatch, Machine, MachineId, MemberId, Passage, Refusal, SiteId, ToolSession, Verdict,
+    DoorEntries, LogBatch, Machine, MachineId, MemberId, Passage, Refusal, SiteId, ToolSession,
+    Verdict,
 };
 use prost::Message;
 
@@ -32,9 +33,15 @@ struct OfMachine {
     spent: (u64, Vec<MemberId>),
 }
 
-fn with<R: Default>(state: &dyn StateRead, id: &MachineId, work: impl FnOnce(&mut OfMachine) -> R) -> R {
+fn with<R: Default>(
+    state: &dyn StateRead,
+    id: &MachineId,
+    work: impl FnOnce(&mut OfMachine) -> R,
+) -> R {
     let cache = state.cache().map(|(cache, _)| cache);
-    cache.map_or_else(R::default, |it| it.with(|all: &mut Shown| work(all.0.entry(id.clone()).or_default())))
+    cache.map_or_else(R::default, |it| {
+        it.with(|all: &mut Shown| work(all.0.entry(id.clone()).or_default()))
+    })
 }
 
 /// Explains a machine's passages, and returns those that are not to be reported in clear.
@@ -55,12 +62,16 @@ fn explain(
         }
         let was_new = it.offline;
         it.offline &= access_log::is_late(it, now_ms);
-        let is_free = !it.fob_id.is_empty() && fob.is_none_or(|fob| fob.revoked && !fob.origin.is_empty());
+        let is_free =
+            !it.fob_id.is_empty() && fob.is_none_or(|fob| fob.revoked && !fob.origin.is_empty());
         if is_free && was_new && !it.offline && it.verdict() != Verdict::Open {
             said.public_ms.push(it.time_ms);
         } else {
             let machine_id = machine.id.clone();
-            let passage = Passage { machine_id, ..it.clone() };
+            let passage = Passage {
+                machine_id,
+                ..it.clone()
+            };
             kept.insert(it.time_ms, (machine.site.clone(), passage));
         }
     }
@@ -78,12 +89,16 @@ pub fn note_door_entries(
     mut said: DoorEntries,
 ) -> Result<DoorEntries, Refusal> {
     let machine = machine_records::find(state, &said.machine_id).ok();
-    let machine = machine.filter(|it| it.curve_key == curve_key && sealed_log::keeps_log(state, &it.id));
+    let machine =
+        machine.filter(|it| it.curve_key == curve_key && sealed_log::keeps_log(state, &it.id));
     let is_plain = |it: &Passage| it.fob_id.len() <= 32 && it.member_id.len() <= 32;
     let refusal = || denied(reason!("door.entries"));
-    let count = said.passages.len() + said.sessions.len() + said.spent_ids.len();
+    let count = said.passages.len() + said.sessions.len() + said.spent_member_ids.len();
     let are_short = said.passages.iter().all(is_plain)
-        && said.sessions.iter().all(|it| it.encoded_len() <= SESSION_BYTES_MAX);
+        && said
+            .sessions
+            .iter()
+            .all(|it| it.encoded_len() <= SESSION_BYTES_MAX);
     ensure(count <= ENTRIES_MAX && are_short, refusal)?;
     let machine = machine.ok_or_else(refusal)?;
     let mut kept = explain(state, now_ms, &machine, &mut said);
@@ -93,18 +108,26 @@ pub fn note_door_entries(
         kept.retain(|time_ms, _| time_ms.saturating_add(DAY_MS) > now_ms);
         own.passages = kept.into_iter().rev().take(ENTRIES_MAX).collect();
         let is_running = |it: &ToolSession| it.has_started && it.ended_ms == 0;
-        own.sessions.retain(|_, (until_ms, it)| now_ms < *until_ms && !is_running(it));
+        own.sessions
+            .retain(|_, (until_ms, it)| now_ms < *until_ms && !is_running(it));
         for it in &said.sessions {
             let until_ms = now_ms + if it.ended_ms == 0 { RUNNING_MS } else { DAY_MS };
             let site_id = machine.site.clone();
             if own.sessions.len() < 2 * ENTRIES_MAX {
                 let (_, before) = own.sessions.remove(&it.id).unwrap_or_default();
                 // One that has ended stays with the site at which it was first shown.
-                let it = if before.ended_ms > 0 { before } else { ToolSession { site_id, ..it.clone() } };
+                let it = if before.ended_ms > 0 {
+                    before
+                } else {
+                    ToolSession {
+                        site_id,
+                        ..it.clone()
+                    }
+                };
                 own.sessions.insert(it.id.clone(), (until_ms, it));
             }
         }
-        own.spent = (now_ms, said.spent_ids.clone());
+        own.spent = (now_ms, said.spent_member_ids.clone());
     });
     Ok(said)
 }
@@ -112,14 +135,24 @@ pub fn note_door_entries(
 /// Notes a session that this node has asked an agent to start.
 pub(in crate::club) fn expect(state: &dyn StateRead, id: &MachineId, it: ToolSession) {
     with(state, id, |own| {
-        own.sessions.retain(|_, (until_ms, _)| it.started_ms < *until_ms);
-        own.sessions.entry(it.id.clone()).or_insert((it.started_ms + RUNNING_MS, it));
+        own.sessions
+            .retain(|_, (until_ms, _)| it.started_ms < *until_ms);
+        own.sessions
+            .entry(it.id.clone())
+            .or_insert((it.started_ms + RUNNING_MS, it));
     });
 }
 
 /// Whether an agent has just said that a member's limited keys can start nothing more today.
-pub(in crate::club) fn is_spent(state: &dyn StateRead, now_ms: u64, id: &MachineId, member_id: &MemberId) -> bool {
-    with(state, id, |own| now_ms < own.spent.0 + RUNNING_MS && own.spent.1.contains(member_id))
+pub(in crate::club) fn is_spent(
+    state: &dyn StateRead,
+    now_ms: u64,
+    id: &MachineId,
+    member_id: &MemberId,
+) -> bool {
+    with(state, id, |own| {
+        now_ms < own.spent.0 + RUNNING_MS && own.spent.1.contains(member_id)
+    })
 }
 
 fn of_machines<T>(
@@ -138,8 +171,13 @@ fn of_machines<T>(
 
 /// What one door, or every door, has shown to this node lately, each with its site.
 #[must_use]
-pub fn shown_entries(state: &dyn StateRead, machine_id: Option<&MachineId>) -> Vec<(SiteId, Passage)> {
-    of_machines(state, machine_id, |_, own| own.passages.values().cloned().collect())
+pub fn shown_entries(
+    state: &dyn StateRead,
+    machine_id: Option<&MachineId>,
+) -> Vec<(SiteId, Passage)> {
+    of_machines(state, machine_id, |_, own| {
+        own.passages.values().cloned().collect()
+    })
 }
 
 /// The same for the sessions of one agent or all, each with its agent.
@@ -150,7 +188,10 @@ pub fn shown_sessions(
     machine_id: Option<&MachineId>,
 ) -> Vec<(MachineId, ToolSession)> {
     of_machines(state, machine_id, |id, own| {
-        let kept = own.sessions.values().filter(|(until_ms, _)| now_ms < *until_ms);
+        let kept = own
+            .sessions
+            .values()
+            .filter(|(until_ms, _)| now_ms < *until_ms);
         kept.map(|(_, it)| (id.clone(), it.clone())).collect()
     })
 }

@@ -8,9 +8,8 @@ use dctrl_proto::v1::{DoorOpen, Machine, PhoneRequest, Refusal, SignedAction};
 
 use crate::StateRead;
 use crate::club::{doors, workshop};
-use crate::core::admit::Unsigned;
 use crate::core::caller::Caller;
-use crate::core::execute::open;
+use crate::core::envelope;
 use crate::core::money::HOUR_MS;
 use crate::core::refuse::precond;
 use crate::core::scope::Scope;
@@ -46,11 +45,12 @@ pub fn relay(
     action: &SignedAction,
 ) -> Result<Relay, Refusal> {
     let scope = Scope::open(state, tables::meta(state).height, now_ms);
-    let envelope = open(&scope, &[Rc::new(action.clone())], &Unsigned).remove(0)?;
+    let envelope = envelope::read(&Rc::new(action.clone()), &scope)?.judged(|| true)?;
     let (caller, body) = (Caller::identify(&scope, &envelope)?, &envelope.body);
     let (machine_id, pass, subject) = if body.name == DoorOpen::NAME {
         let id = tables::decode::<DoorOpen>(b"", &body.payload).machine_id;
-        let pass = doors::phone_list::pass(state, &doors::entrance(state, &id)?, caller.member_id()?);
+        let pass =
+            doors::phone_list::pass(state, &doors::entrance(state, &id)?, caller.member_id()?);
         (id.clone(), pass, id.into())
     } else {
         workshop::relayed(state, now_ms, curve_key, &caller, body)?

@@ -2,7 +2,8 @@
 
 use dctrl_proto::account::{books, named};
 use dctrl_proto::v1::{
-    AccountTerms, EntryKind, FreeMinutes, MemberId, SiteEntry, SiteId, Tool, ToolMonth, ToolSession, ToolTotals, ToolUse,
+    AccountTerms, EntryKind, FreeMinutes, MemberId, SiteEntry, SiteId, Tool, ToolMonth,
+    ToolSession, ToolTotals, ToolUse,
 };
 
 use super::records::Record;
@@ -80,7 +81,10 @@ pub(super) fn wear(scope: &mut Scope<'_>, tool: &mut Tool, seconds: u32) {
 pub(super) fn plan_id(state: &dyn StateRead, site_id: &SiteId, member_id: &MemberId) -> String {
     let membership = club_records::membership(state, member_id).ok();
     let membership = membership.filter(|it| it.site_id == site_id && it.standing().runs());
-    membership.and_then(|it| it.terms).unwrap_or_default().plan_id
+    membership
+        .and_then(|it| it.terms)
+        .unwrap_or_default()
+        .plan_id
 }
 
 /// What sessions in clear have used up of a tool's free hours this month.
@@ -89,10 +93,15 @@ pub(super) fn free_minutes_used(scope: &Scope<'_>, tool: &Tool) -> Vec<FreeMinut
     let prefix = text(FREE_MINUTES, &format!("{}/{month}/", tool.id));
     let used = |(key, value): (Vec<u8>, Vec<u8>)| FreeMinutes {
         month: month.clone(),
-        member_id: String::from_utf8_lossy(&key[prefix.len()..]).as_ref().into(),
+        member_id: String::from_utf8_lossy(&key[prefix.len()..])
+            .as_ref()
+            .into(),
         minutes: tables::decode(&key, &value),
     };
-    tables::walk(scope, &prefix).take(LISTED_MAX).map(used).collect()
+    tables::walk(scope, &prefix)
+        .take(LISTED_MAX)
+        .map(used)
+        .collect()
 }
 
 /// Takes up to `minutes` from the free hours of a member's plan, and returns how many it took.
@@ -143,7 +152,8 @@ pub(super) fn bill(scope: &mut Scope<'_>, tool: &Tool, session: &mut ToolSession
         return;
     };
     let mut used = session.used.clone().unwrap_or_default();
-    let former = (session.started_ms < tool.priced_ms).then(|| tool.former_prices.unwrap_or_default());
+    let former =
+        (session.started_ms < tool.priced_ms).then(|| tool.former_prices.unwrap_or_default());
     let payer = survivor(&scope.view(), &tool.site_id, &session.member_id);
     session.cost = used.charge(tool.prices.unwrap_or_default(), former, |minutes| {
         take_free_minutes(scope, tool, &payer, session.started_ms, minutes)

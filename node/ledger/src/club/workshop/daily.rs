@@ -9,7 +9,9 @@ use dctrl_proto::v1::{Booking, Machine, Tool, ToolAgent, ToolCharge, ToolUse, Wo
 
 use super::records::Record;
 use super::sessions::{self, REPORTED_MS_MAX};
-use super::{billing, tools_at};
+use super::{billing, passes, tools_at};
+use crate::StateRead;
+use crate::club::fobs;
 use crate::club::member_records::merge::survivor;
 use crate::core::money::DAY_MS;
 use crate::core::scope::Scope;
@@ -23,7 +25,8 @@ pub(super) fn reported(scope: &mut Scope<'_>, machine: &Machine, report: &Worksh
     let Some(day) = Day::parse(&report.day).filter(|_| is_its_own) else {
         return;
     };
-    let find = |scope: &Scope<'_>, id: &str| Tool::find(scope, id).filter(|it| it.site_id == machine.site);
+    let find =
+        |scope: &Scope<'_>, id: &str| Tool::find(scope, id).filter(|it| it.site_id == machine.site);
     if let Some(kept) = &report.kept {
         let booking = Booking::find(scope, &format!("{}/{}", kept.tool_id, kept.from_ms));
         if let Some(mut it) = booking.filter(|it| it.site_id == machine.site && !it.is_kept) {
@@ -35,7 +38,9 @@ pub(super) fn reported(scope: &mut Scope<'_>, machine: &Machine, report: &Worksh
     let noon_ms = club_records::zone(scope, &machine.site).at_ms(day, 12);
     let now_ms = scope.time_ms();
     let is_recent = (now_ms.saturating_sub(REPORTED_MS_MAX)..now_ms + DAY_MS).contains(&noon_ms);
-    let is_new = scope.get(&sessions::claim_key(&machine.id, &report.id)).is_none();
+    let is_new = scope
+        .get(&sessions::claim_key(&machine.id, &report.id))
+        .is_none();
     if !is_recent || !is_new {
         return;
     }
@@ -61,14 +66,29 @@ fn charge(scope: &mut Scope<'_>, machine: &Machine, report: &WorkshopReport, it:
     let Some(terms) = accounts::terms_at(scope, &machine.site) else {
         return;
     };
-    let wait_hours = tools_at(scope, &machine.site).into_iter().map(|it| it.rules().offline_hours).max();
+    let wait_hours = tools_at(scope, &machine.site)
+        .into_iter()
+        .map(|it| it.rules().offline_hours)
+        .max();
     let wait_hours = wait_hours.unwrap_or(0) + 24;
-    if it.amount > 0 && sessions::may_charge(scope, &machine.site, wait_hours, &it.member_id) {
+    let is_blocked = !it.offline_fob_id.is_empty()
+        && !fobs::find(scope, &it.offline_fob_id)
+            .is_ok_and(|fob| passes::is_valid(scope, &fob, &machine.site));
+    if it.amount > 0
+        && !is_blocked
+        && sessions::may_charge(scope, &machine.site, wait_hours, &it.member_id)
+    {
         let used = ToolUse {
             day: report.day.clone(),
             ..ToolUse::default()
         };
         let payer = survivor(&scope.view(), &machine.site, &it.member_id);
-        billing::charge(scope, &terms, &payer, &report.id, (used, it.amount.min(AMOUNT_MAX)));
+        billing::charge(
+            scope,
+            &terms,
+            &payer,
+            &report.id,
+            (used, it.amount.min(AMOUNT_MAX)),
+        );
     }
 }

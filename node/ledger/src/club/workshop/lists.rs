@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    AccountTerms, Club, Training, Booking, ListedBooking, ListedTool, ListedUser, Machine, MachineId, MemberId, SiteId, Tool,
-    ToolAgent, ToolList, ToolTestResult,
+    AccountTerms, Booking, Club, ListedBooking, ListedTool, ListedUser, Machine, MachineId,
+    MemberId, SiteId, Tool, ToolAgent, ToolList, ToolTestResult, Training,
 };
 use prost::Message;
 
@@ -14,16 +14,16 @@ use super::passes::{self, Pass};
 use super::records::{self, Record};
 use super::{billing, bookings};
 use crate::StateRead;
-use crate::club::doors::sealed_log;
-use crate::money::accounts;
 use crate::club::doors::lists::changed;
+use crate::club::doors::sealed_log;
 use crate::core::deadlines::Queue;
 use crate::core::keys::text;
 use crate::core::money::HOUR_MS;
 use crate::core::scope::{Scope, View};
 use crate::core::tables;
-use crate::identity::{club_records, machine_records};
 use crate::identity::responsibility::shares;
+use crate::identity::{club_records, machine_records};
+use crate::money::accounts;
 
 /// By machine: an [`Issue`].
 const ISSUES: &[u8] = b"tool-list/";
@@ -111,8 +111,12 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
 
 /// The agents for which this block has changed how they encrypt or bill.
 fn rebilled(scope: &Scope<'_>) -> Vec<MachineId> {
-    let priced = changed(scope, Tool::TABLE, |it: &Tool| (it.prices, it.free_hours.clone(), it.training_ids.clone()));
-    let terms = changed(scope, accounts::keys::TERMS, |it: &AccountTerms| (it.currency.clone(), it.key_limit()));
+    let priced = changed(scope, Tool::TABLE, |it: &Tool| {
+        (it.prices, it.free_hours.clone(), it.training_ids.clone())
+    });
+    let terms = changed(scope, accounts::keys::TERMS, |it: &AccountTerms| {
+        (it.currency.clone(), it.key_limit())
+    });
     let trainings = changed(scope, Training::TABLE, |it: &Training| it.unused_days > 0);
     let zones = changed(scope, club_records::CLUBS, |it: &Club| it.zone_rule.clone());
     let mut sites = sealed_log::rekeyed_clubs(scope);
@@ -132,13 +136,18 @@ fn rebilled(scope: &Scope<'_>) -> Vec<MachineId> {
 fn add_billing(scope: &Scope<'_>, site_id: &SiteId, tools: &[Tool], list: &mut ToolList) {
     list.log_key = sealed_log::log_key(scope, site_id);
     list.site_id = site_id.clone();
-    list.zone_rule = club_records::nearest(scope, site_id).unwrap_or_default().zone_rule;
+    list.zone_rule = club_records::nearest(scope, site_id)
+        .unwrap_or_default()
+        .zone_rule;
     let terms = accounts::terms_at(scope, site_id);
     if let Some(terms) = &terms {
         (list.currency, list.key_limit) = (terms.currency.clone(), terms.key_limit());
     }
     for (tool, listed) in tools.iter().zip(&mut list.tools) {
-        let mut trainings = tool.training_ids.iter().filter_map(|id| Training::find(scope, id));
+        let mut trainings = tool
+            .training_ids
+            .iter()
+            .filter_map(|id| Training::find(scope, id));
         listed.counts_use = trainings.any(|it| it.site_id == site_id && it.unused_days > 0);
         listed.by_phone = tool.rules().by_phone;
         listed.prices = tool.prices.filter(|_| terms.is_some());
@@ -180,7 +189,10 @@ fn users(state: &Scope<'_>, site_id: &SiteId, tools: &[Tool]) -> Vec<(String, Li
         bytes += user.encoded_len() + 3;
         bytes <= USER_BYTES_MAX
     };
-    let users = all.into_iter().map(user).filter(|(_, it)| it.uses | it.maintains != 0);
+    let users = all
+        .into_iter()
+        .map(user)
+        .filter(|(_, it)| it.uses | it.maintains != 0);
     users.take_while(fits).collect()
 }
 

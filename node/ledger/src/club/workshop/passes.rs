@@ -8,7 +8,8 @@ use std::collections::BTreeSet;
 use dctrl_proto::door::LISTED_BYTES;
 use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
-    AccountTerms, Fob, MemberId, Membership, PhoneKey, Qualification, Site, SiteAccount, SiteId, Tool, ToolStart, ToolStop, WorkshopVisitor,
+    AccountTerms, Fob, MemberId, Membership, PhoneKey, Qualification, Site, SiteAccount, SiteId,
+    Tool, ToolStart, ToolStop, WorkshopVisitor,
 };
 use prost::Message;
 
@@ -18,14 +19,14 @@ use super::{billing, tools_at};
 use crate::StateRead;
 use crate::club::doors::lists::{changed, changed_fobs, members_in_doubt, relocated};
 use crate::club::{fobs, phones};
-use crate::core::migration::Migration;
-use crate::identity::club_records;
 use crate::core::audit::Findings;
 use crate::core::deadlines::Queue;
 use crate::core::index::Index;
 use crate::core::keys::text;
+use crate::core::migration::Migration;
 use crate::core::scope::Scope;
 use crate::core::{sweep, tables};
+use crate::identity::club_records;
 use crate::identity::responsibility::shares;
 use crate::identity::sites::{self, people};
 use crate::money::accounts::{self, spending};
@@ -177,7 +178,9 @@ fn worked_out(
                 pass.trains.extend(skills.is_trainer.then(id));
             }
             // They can still end somebody's session.
-            Err(_) if has_phones => pass.maintains.extend(user.skills(state, tool).is_maintainer.then(id)),
+            Err(_) if has_phones => pass
+                .maintains
+                .extend(user.skills(state, tool).is_maintainer.then(id)),
             Err(_) => {}
         }
     }
@@ -277,7 +280,11 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
             (it.site_id.clone(), it.standing().runs(), plan_id)
         };
         let replanned = changed(scope, club_records::MEMBERSHIPS, plan).into_iter();
-        members.extend(replanned.map(|it| it.member_id).chain(phones::rekeyed(scope)));
+        members.extend(
+            replanned
+                .map(|it| it.member_id)
+                .chain(phones::rekeyed(scope)),
+        );
     }
     for fob in changed_fobs(scope) {
         // A merge gives a fob to another member.
@@ -322,9 +329,10 @@ pub(super) fn audit(state: &dyn StateRead, found: &mut Findings) {
         for prefix in candidates(&site_id) {
             for id in tables::walk(state, &prefix).map(|(key, _)| member_in(&key)) {
                 let stored = tables::read(state, &key(&site_id, &id));
-                found.expect(stored == worked_out(state, protocol_version, &site_id, &tools, &id), || {
-                    format!("The pass of {id} for the tools of {site_id} is wrong.")
-                });
+                found.expect(
+                    stored == worked_out(state, protocol_version, &site_id, &tools, &id),
+                    || format!("The pass of {id} for the tools of {site_id} is wrong."),
+                );
             }
         }
     }

@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    Booking, CallerReply, MachineId, MemberId, ToolAgent, Qualification, Refusal, SiteId, Tool, ToolSession, Training, WorkshopVisitor,
+    Booking, CallerReply, MachineId, MemberId, Qualification, Refusal, SiteId, Tool, ToolAgent,
+    ToolSession, Training, WorkshopVisitor,
 };
 
 use super::records::{

@@ -5,8 +5,8 @@
 
 use dctrl_proto::fob::sale_bytes;
 use dctrl_proto::v1::{
-    Machine, MachineId, MemberId, Refusal, SiteId, TimeSpan, Tool, ToolAgent, ToolEvent, ToolReport,
-    ToolSession, ToolTestResult, ToolTotals, ToolUse, Training,
+    Machine, MachineId, MemberId, Refusal, SiteId, TimeSpan, Tool, ToolAgent, ToolEvent,
+    ToolReport, ToolSession, ToolTestResult, ToolTotals, ToolUse, Training,
 };
 use dctrl_proto::workshop::Device;
 use prost::Message;
@@ -197,13 +197,20 @@ fn owner(
 /// Whether a club may charge somebody: its members, and visitors who have agreed. An agent that is
 /// offline does not hear that either has ended, so a member with a statement and a visitor who has just
 /// left still count.
-pub(super) fn may_charge(scope: &Scope<'_>, site_id: &SiteId, wait_hours: u32, id: &MemberId) -> bool {
+pub(super) fn may_charge(
+    scope: &Scope<'_>,
+    site_id: &SiteId,
+    wait_hours: u32,
+    id: &MemberId,
+) -> bool {
     let wait_ms = u64::from(wait_hours) * HOUR_MS;
     let terms = accounts::terms_at(scope, site_id);
     !people::find(scope, site_id, id).roles.is_empty()
         || match access::visit(scope, site_id, id) {
             Some(visit) => visit.ended_ms == 0 || scope.time_ms() < visit.ended_ms + wait_ms,
-            None => terms.is_some_and(|it| accounts::require_holder(scope, &it, site_id, id).is_ok()),
+            None => {
+                terms.is_some_and(|it| accounts::require_holder(scope, &it, site_id, id).is_ok())
+            }
         }
 }
 

@@ -139,7 +139,12 @@ fn erased_at(state: &dyn StateRead, member_id: &MemberId, site_id: &SiteId) -> O
 }
 
 /// Whether a member's data at a site has been erased since this time.
-pub(crate) fn has_reached(state: &dyn StateRead, id: &MemberId, site_id: &SiteId, time_ms: u64) -> bool {
+pub(crate) fn has_reached(
+    state: &dyn StateRead,
+    id: &MemberId,
+    site_id: &SiteId,
+    time_ms: u64,
+) -> bool {
     tables::rows(state, &text(LAST, &format!("{id}/")))
         .any(|it: Erasure| time_ms <= it.time_ms && it.reaches(state, site_id))
 }

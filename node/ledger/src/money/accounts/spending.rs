@@ -98,9 +98,10 @@ pub(crate) fn require_key(
     amount: u64,
 ) -> Result<(), Refusal> {
     members::limits::require_unfrozen(view, caller)?;
-    ensure(caller.limits.iter().all(|it| may_spend(caller.origin, it)), || {
-        exhausted(reason!("key.day/no_spending"))
-    })?;
+    ensure(
+        caller.limits.iter().all(|it| may_spend(caller.origin, it)),
+        || exhausted(reason!("key.day/no_spending")),
+    )?;
     let is_within = key_cap(caller, terms).is_none_or(|(cap, key)| {
         amount == 0 || cap.allows(view.state, &key, view.time_ms, Sats(amount))
     });

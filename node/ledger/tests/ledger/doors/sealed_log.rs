@@ -11,12 +11,12 @@ use crate::fobs::tap;
 
 const DAY: u64 = 24 * HOUR;
 
-fn key(number: u8) -> Value {
+pub(crate) fn key(number: u8) -> Value {
     let bytes = hex::encode([number; 32]);
     json!({"owner": {"kind": "Log", "site_id": "hall"}, "check": bytes, "public_key": bytes, "wraps": sealed(&[0])["wraps"]})
 }
 
-fn report(all: &mut Federation, key_id: &str, bytes: usize) {
+pub(super) fn report(all: &mut Federation, key_id: &str, bytes: usize) {
     let machine = query::machine(&all.state, &"front".into()).unwrap();
     let log = json!({"key_id": key_id, "sealed": "00".repeat(bytes)});
     let number = machine.last_report_number + 1;

@@ -160,10 +160,15 @@ impl<'s> Phone<'s> {
     pub(super) async fn sees_cost(&self, cost: &str) -> Result<()> {
         self.opens_laser().await?;
         self.browser.reload_until(cost).await?;
-        self.press("Receipt").await?;
-        self.browser.read("#receipt").await?;
         self.shows("per kWh").await?;
-        self.check_page("receipt").await?;
+        self.check_page("sessions").await
+    }
+
+    pub(super) async fn sees_charge(&self, cost: &str) -> Result<()> {
+        self.opens_laser().await?;
+        self.press("Your balance").await?;
+        self.shows("Use of tools on").await?;
+        self.check_page("statement").await?;
         self.shows(cost).await
     }
 }

@@ -169,6 +169,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("machine.doubt", &[&[Node]]),
     ("machine.heartbeat", &[&[Machine]]),
     ("machine.receipt", &[&[Machine]]),
+    ("machine.relay", &[&[Node]]),
     ("machine.report", &[&[Machine]]),
     ("machine.reset", RUN_A_SITE),
     ("machine.set", RUN_A_SITE),

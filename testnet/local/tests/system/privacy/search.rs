@@ -5,6 +5,7 @@ use std::{fs, io::Read, path::Path, process::Command};
 
 use anyhow::{Result, ensure};
 use dctrl_proto::text;
+use dctrl_testnet::federation::disk::read_all;
 use dctrl_testnet::socket::{Kind, Listeners};
 use dctrl_testnet::web;
 use regex_lite::Regex;
@@ -23,21 +24,9 @@ pub(super) fn contains(all: &[u8], text: &str) -> bool {
     all.contains(text) || all.contains(&hex::encode(text))
 }
 
-fn read_all(path: &Path, all: &mut Vec<u8>) -> Result<()> {
-    if path.is_dir() {
-        return fs::read_dir(path)?.try_for_each(|entry| read_all(&entry?.path(), all));
-    }
-    // A socket cannot be read, and the node may have removed the file.
-    let bytes = dctrl_testnet::read_used(path).unwrap_or_default();
-    all.extend(bytes.into_iter().filter(|byte| *byte != 0));
-    Ok(())
-}
-
 /// Its whole folder, with the store, the event log and the vault, and what it has printed.
 pub(super) fn files(club: &Club, node: u16) -> Result<Vec<u8>> {
-    let mut all = fs::read(club.stage.node_log(node.into()))?;
-    read_all(&club.stage.node_dir(node.into()), &mut all)?;
-    Ok(all)
+    club.stage.disk(node.into())
 }
 
 pub(super) fn backup(club: &Club, node: u16) -> Result<Vec<u8>> {

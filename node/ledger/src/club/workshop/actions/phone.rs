@@ -5,8 +5,8 @@ use dctrl_proto::action::Payload;
 use dctrl_proto::phone::session_id;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    AccountTerms, ActionBody, MachineId, Refusal, Tool, ToolCommand, ToolOrder, ToolSession, ToolStart,
-    ToolStop, ToolTake, ToolUse,
+    AccountTerms, ActionBody, MachineId, Refusal, Tool, ToolCommand, ToolOrder, ToolSession,
+    ToolStart, ToolStop, ToolTake, ToolUse,
 };
 
 use super::super::access::{self, User};
@@ -17,10 +17,10 @@ use crate::StateRead;
 use crate::club::doors::{sealed_log, shown};
 use crate::club::phones;
 use crate::core::caller::Caller;
-use crate::core::{ids, tables};
 use crate::core::refuse::{aborted, denied, ensure, exhausted, not_found, precond};
 use crate::core::registry::Action;
 use crate::core::scope::{Scope, View};
+use crate::core::{ids, tables};
 use crate::identity::members::limits::PerDay;
 use crate::money::accounts::{self, spending};
 
@@ -46,7 +46,12 @@ fn has_ended() -> Refusal {
     not_found(reason!("tool.session"))
 }
 
-fn require_stop(state: &dyn StateRead, caller: &Caller, tool: &Tool, it: &ToolSession) -> Result<(), Refusal> {
+fn require_stop(
+    state: &dyn StateRead,
+    caller: &Caller,
+    tool: &Tool,
+    it: &ToolSession,
+) -> Result<(), Refusal> {
     if it.member_id == caller.member_id()? {
         return Ok(());
     }
@@ -72,15 +77,19 @@ pub(in crate::club) fn relayed(
         },
         false => tables::decode(b"", &body.payload),
     };
-    let (tool, own) = (known_tool(state, caller, &asked.tool_id)?, caller.member_id()?);
+    let (tool, own) = (
+        known_tool(state, caller, &asked.tool_id)?,
+        caller.member_id()?,
+    );
     let machine_id = tool.wiring.clone().unwrap_or_default().machine_id;
     let running = query::running_session(state, now_ms, &tool);
     let id = if body.name == ToolStart::NAME {
         ensure(running.is_none(), || precond(reason!("tool.in_use")))?;
         let is_limited = caller.limits.is_some() && !tool.prices.unwrap_or_default().is_free();
-        ensure(!(is_limited && shown::is_spent(state, now_ms, &machine_id, own)), || {
-            exhausted(reason!("key.everyday_limit/setting"))
-        })?;
+        ensure(
+            !(is_limited && shown::is_spent(state, now_ms, &machine_id, own)),
+            || exhausted(reason!("key.everyday_limit/setting")),
+        )?;
         let session = ToolSession {
             id: session_id(&caller.action_id),
             tool_id: tool.id,
