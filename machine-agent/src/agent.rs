@@ -42,6 +42,7 @@ use crate::screen::{self, Screen};
 use crate::stopping::Phase;
 use crate::telemetry::Telemetry;
 use crate::{door, workshop};
+use access_log::Logger;
 use cashier::Cashier;
 use entrance::Entrance;
 
@@ -82,7 +83,7 @@ pub struct Agent {
     telemetry: Option<Telemetry>,
     entrance: Option<Entrance>,
     tools: Option<tools::Tools>,
-    logger: Option<access_log::Logger>,
+    logger: Option<Logger>,
     phones: phones::Phones,
     broker: Option<broker::Broker>,
     cashier: Option<Cashier>,
@@ -127,8 +128,7 @@ impl Agent {
     /// See [`AgentError`].
     pub fn start(config: &Config, stop: Arc<AtomicBool>) -> Result<Self, AgentError> {
         let genesis = config.read_genesis()?;
-        let federation = Federation::from_genesis(&genesis)?;
-        let federation = federation.dialled(|named| config.dial.lead(named));
+        let federation = Federation::from_genesis(&genesis)?.dialled(|it| config.dial.lead(it));
         let nodes = config.node_positions(&federation)?;
         let slots = config.slots(&genesis)?;
         let identity = Arc::new(Identity::load(&config.key)?);
@@ -159,26 +159,21 @@ impl Agent {
             identity: Arc::clone(&identity),
         };
         let entrance = Entrance::open(&screen_context)?;
-        let logger = access_log::Logger::open(
-            &screen_context,
-            &to_events,
-            entrance.as_ref(),
-            tools.as_ref(),
-        );
+        let (door, shop) = (entrance.as_ref(), tools.as_ref());
+        let logger = Logger::open(&screen_context, &to_events, door, shop);
         let (follower, rpc) = link::connect(&screen_context, durable.followed)?;
-        let settings = machine_settings(config, cluster, slots)?;
+        let machine = Machine::new(machine_settings(config, cluster, slots)?, identity, durable);
 
         let (actions, to_rpc) = sync_channel(ACTIONS_MAX);
         let mut others = input_devices::listen(config, &to_events, &stop)?;
         others.push(link::submit(rpc, to_rpc, to_events.clone(), stop.clone()));
         let broker = broker::Broker::start(config, &to_events, &stop);
         let threads = Threads::following(follower, &screen_context, to_events, &stop, others);
+        let actuator = own.or_else(|| by_driver(config, &drivers));
         Ok(Self {
-            machine: Machine::new(settings, identity, durable),
+            machine,
             journal,
-            actuator: own
-                .or_else(|| by_driver(config, &drivers))
-                .ok_or(crate::config::ConfigError::Needed("driver"))?,
+            actuator: actuator.ok_or(crate::config::ConfigError::Needed("driver"))?,
             evidence: config.journal.clone(),
             actions,
             events,

@@ -1,7 +1,7 @@
 //! A federation of processes: made, started, asked and stopped.
 
 mod ask;
-pub mod disk;
+pub(crate) mod disk;
 mod layout;
 mod reopen;
 mod sockets;

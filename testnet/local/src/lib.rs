@@ -55,6 +55,7 @@ pub use chain::{Bitcoind, Chain, ChainKind, Payer, Simulated, Txid};
 pub use cli::{Cli, Said};
 pub use client::{Client, Grpc};
 pub use electrumx::ElectrumX;
+pub use federation::disk::read_all;
 pub use federation::{Federation, MACHINE, NODE_NAMES, Options, SLOT_EMPTY, SLOT_FIAT, SLOT_SATS};
 pub use files::read_used;
 pub use operator::{Wire, prints, refit, run};

@@ -50,12 +50,8 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     story.step("The board switches the workshop on, adds the laser cutter, and pairs its plug");
     found_clubs(federation).await?;
     let board = sign_in(federation, studio, LAPTOP, "operator").await?;
-    board
-        .open(&format!(
-            "{}desk/settings?site=alpha",
-            federation.pages_url(0)
-        ))
-        .await?;
+    let settings = format!("{}desk/settings?site=alpha", federation.pages_url(0));
+    board.open(&settings).await?;
     add_laser(&board).await?;
     let mut shop = pair(federation, &board).await?;
     board.press("Members and trainers").await?;

@@ -1,11 +1,11 @@
 //! Collects all that can be had from a node.
 
 use std::collections::BTreeSet;
-use std::{fs, io::Read, path::Path, process::Command};
+use std::{io::Read, process::Command};
 
 use anyhow::{Result, ensure};
 use dctrl_proto::text;
-use dctrl_testnet::federation::disk::read_all;
+use dctrl_testnet::read_all;
 use dctrl_testnet::socket::{Kind, Listeners};
 use dctrl_testnet::web;
 use regex_lite::Regex;
