@@ -150,7 +150,7 @@ impl Workshop {
     pub fn step(&mut self, time: Time, input: Input) -> Vec<Effect> {
         self.close_day(time);
         match input {
-            Input::List(list) => self.list = list,
+            Input::List(list) => self.set_list(list),
             Input::Phone(request) => self.on_phone(time, request),
             Input::Order(order) => self.obey(time, order),
             Input::Fob(reader, fob) => self.on_fob(time, &reader, fob),

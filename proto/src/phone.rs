@@ -18,3 +18,7 @@ pub fn pass_digest(pass: &[u8]) -> Vec<u8> {
 pub fn session_id(action_id: &[u8; 32]) -> String {
     format!("s{}", hex::encode(&action_id[..8]))
 }
+
+/// In a `tool.stop` that is relayed, it stands for whichever session its signer has at that tool. Only
+/// a data custodian knows the id.
+pub const OWN_SESSION: &str = "own";

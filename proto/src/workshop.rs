@@ -210,11 +210,11 @@ impl ToolList {
         self.tools.iter().find(|it| it.id == id)
     }
 
-    /// Whether a member is one of a tool's maintainers.
+    /// Whether a mask of a [`ListedUser`] includes a tool.
     #[must_use]
-    pub fn is_maintainer(&self, tool_id: &str, user: &ListedUser) -> bool {
+    pub fn is_in(&self, tool_id: &str, mask: u64) -> bool {
         let mut tools = self.tools.iter().take(TOOLS_MAX);
-        (tools.position(|it| it.id == tool_id)).is_some_and(|bit| user.maintains >> bit & 1 == 1)
+        (tools.position(|it| it.id == tool_id)).is_some_and(|bit| mask >> bit & 1 == 1)
     }
 
     /// Decides whether the member whom `is_meant` recognises starts a tool.

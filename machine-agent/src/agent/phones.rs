@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use dctrl_auth::Identity;
 use dctrl_client::follow::Verified;
+use dctrl_proto::phone::OWN_SESSION;
 use dctrl_proto::v1::MachineId;
 use dctrl_proto::v1::bus_body::Event;
 
@@ -66,6 +67,8 @@ impl Agent {
                 match request.wish {
                     Wish::Open(_) => self.at_door(door::Input::Phone(request, is_fresh))?,
                     Wish::Start(..) if !is_fresh => {}
+                    // An end that names its session cannot hit a later one.
+                    Wish::Stop(it) if !is_fresh && it.session_id == OWN_SESSION => {}
                     _ => self.at_tools(workshop::Input::Phone(request))?,
                 }
             }

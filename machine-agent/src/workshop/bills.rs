@@ -4,7 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use dctrl_proto::calendar::{Day, Zone};
-use dctrl_proto::v1::{
+use dctrl_proto::door::is_listed;
+use dctrl_proto::v1::{ToolList, 
     ListedTool, ListedUser, MemberId, SiteId, ToolCharge, ToolSession, ToolTotals, ToolUse,
     ToolUser, WorkshopReport,
 };
@@ -37,6 +38,8 @@ struct Bill {
     day: String,
     /// By member, and by [`ToolCharge::offline_fob_id`] in hexadecimal.
     costs: BTreeMap<MemberId, BTreeMap<String, u64>>,
+    /// When the last session began that is under a fob's id there.
+    offline_ms: u64,
     /// What each member's keys with limits have cost.
     limited: BTreeMap<MemberId, u64>,
     totals: BTreeMap<String, ToolTotals>,
@@ -120,6 +123,11 @@ impl Bill {
             ..it
         })
     }
+}
+
+/// Whether a fob had not been blocked at a time, because a later list still has it.
+fn is_confirmed(list: &ToolList, fob_id: &[u8], time_ms: u64) -> bool {
+    list.issued_ms > time_ms && list.users.iter().any(|it| is_listed(&it.fobs, fob_id))
 }
 
 impl Payer {
@@ -227,11 +235,9 @@ impl Workshop {
                 ..Bill::default()
             });
             if cost > 0 {
-                let fob_id = hex::encode(if session.is_offline {
-                    &session.fob_id[..]
-                } else {
-                    &[]
-                });
+                let is_in_doubt = session.is_offline && !is_confirmed(&self.list, &session.fob_id, session.started_ms);
+                let fob_id = hex::encode(if is_in_doubt { &session.fob_id[..] } else { &[] });
+                bill.offline_ms = bill.offline_ms.max(session.started_ms * u64::from(is_in_doubt));
                 *bill
                     .costs
                     .entry(member_id.clone())
@@ -260,6 +266,21 @@ impl Workshop {
             currency: self.list.currency.clone(),
             ..payer.entry(session)
         }));
+    }
+
+    /// Takes a new list. What it confirms is no longer waived if that fob is blocked later.
+    pub(super) fn set_list(&mut self, list: ToolList) {
+        if let Some(bill) = &mut self.saved.bills.open {
+            for own in bill.costs.values_mut() {
+                let is_sure = |id: &String, _: &mut u64| is_confirmed(&list, &hex::decode(id).unwrap_or_default(), bill.offline_ms);
+                let sum: u64 = own.extract_if(.., is_sure).map(|(_, cost)| cost).sum();
+                if sum > 0 {
+                    *own.entry(String::new()).or_default() += sum;
+                    self.out.push(Effect::Save);
+                }
+            }
+        }
+        self.list = list;
     }
 
     /// Reports the sums of a day that is over.

@@ -1,5 +1,6 @@
 //! What a member's request by phone does at a tool.
 
+use dctrl_proto::phone::OWN_SESSION;
 use dctrl_proto::v1::ListedUser;
 
 use super::controller::Session;
@@ -47,17 +48,17 @@ impl Workshop {
                 let Some(tool) = self.saved.tools.get(&asked.tool_id) else {
                     return;
                 };
-                let session = tool.session().filter(|it| it.id == asked.session_id);
-                let is_own = |it: &Session| {
-                    it.payer
-                        .iter()
-                        .any(|it| it.user.member_id == request.member_id)
+                let Some(session) = tool.session() else {
+                    return;
                 };
-                let is_maintainer =
-                    |it: &ListedUser| is_meant(it) && self.list.is_maintainer(&asked.tool_id, it);
-                let ends_any =
-                    tool.wiring.busy_watts > 0 && self.list.users.iter().any(is_maintainer);
-                if session.is_some_and(|it| is_own(it) || ends_any) {
+                let is_own = session.payer.iter().any(|it| it.user.member_id == request.member_id);
+                let is_maintainer = |it: &ListedUser| {
+                    let mask = if request.key.is_admin { it.maintains } else { it.appointed };
+                    is_meant(it) && self.list.is_in(&asked.tool_id, mask)
+                };
+                let ends_any = tool.wiring.busy_watts > 0 && self.list.users.iter().any(is_maintainer);
+                let is_named = session.id == asked.session_id;
+                if (is_named && ends_any) || (is_own && (is_named || asked.session_id == OWN_SESSION)) {
                     self.stop(time, &asked.tool_id);
                 }
             }

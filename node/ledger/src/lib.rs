@@ -95,6 +95,7 @@ static SINCE_VERSION_4: &[&Feature] = &[
     &hosting::files::KEYS,
     &identity::texts::log_keys::FEATURE,
     &club::doors::sealed_log::FEATURE,
+    &club::phones::FEATURE,
 ];
 
 static IN_EVERY_VERSION: &[&Feature] = &[
@@ -163,7 +164,6 @@ static IN_EVERY_VERSION: &[&Feature] = &[
     &club::member_records::FEATURE,
     &club::workshop::FEATURE,
     &club::workshop::EXPIRIES,
-    &club::phones::FEATURE,
     &club::cards::FEATURE,
     &hosting::sso::FEATURE,
     &club::space::FEATURE,

@@ -219,7 +219,37 @@ fn a_phone_starts_what_its_key_may_pay_for_and_ends_only_its_own_session() {
 
     rig.feed(private(|_| {}));
     assert!(rig.phone(1, start(), |_| {}));
-    assert!(!rig.phone(2, stop("s1"), |_| {}), "a maintainer");
+    assert!(rig.phone(2, stop("s1"), |_| {}), "an office needs its key");
+    assert!(rig.phone(2, stop("own"), |key| key.is_admin = true));
+    assert!(!rig.phone(2, stop("s1"), |key| key.is_admin = true));
+    assert!(rig.phone(1, start(), |_| {}));
+    assert!(!rig.phone(1, stop("own"), |_| {}));
+}
+
+#[test]
+fn a_test_during_a_session_does_not_put_the_tool_out_of_use() {
+    let mut rig = rig(|_| {});
+    rig.tap(1);
+    rig.wait(3);
+    rig.feed(private(|it| it.tools[0].is_tested = false));
+    rig.order(ToolCommand::Test, "t1");
+    rig.wait(20);
+    assert_eq!(rig.reports.last().unwrap().test(), ToolTestResult::Passed);
+    assert!(rig.on.contains(LASER));
+}
+
+#[test]
+fn a_fob_that_is_on_a_later_list_pays_for_what_it_started_offline() {
+    let mut rig = rig(|_| {});
+    rig.is_offline = true;
+    rig.session(1, 2);
+    rig.tap(1);
+    let issued_ms = rig.now_ms + 1;
+    rig.feed(private(|it| it.issued_ms = issued_ms));
+    rig.work(1, 1);
+    rig.skip_to(DAY);
+    assert_eq!(rig.charges(), [("member-1", 3)]);
+    assert!(rig.told[0].1.charge.iter().all(|it| it.offline_fob_id.is_empty()));
 }
 
 #[test]

@@ -46,7 +46,7 @@ impl Admission {
         else {
             return Err(refusal);
         };
-        let relay = query::relay(state, now_ms, &node.curve_public(), action)?;
+        let relay = query::relay(state, now_ms, action)?;
         let payload = MachineRelay {
             sealed: padded_box::seal(&relay.machine.curve_key, &relay.request).ok_or(refusal)?,
             machine_id: relay.machine.id,

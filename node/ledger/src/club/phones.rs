@@ -25,6 +25,7 @@ use crate::identity::{foreign_members, machine_records, members};
 pub(crate) static FEATURE: Feature = Feature {
     name: "phones",
     actions: actions![MachineRelay],
+    migrations: &[&super::workshop::PHONES],
     ..Feature::NONE
 };
 
@@ -108,7 +109,8 @@ impl Action for MachineRelay {
 
     fn guard(&self, view: &View<'_>, _: &Caller) -> Result<(), Refusal> {
         machine_records::find(view.state, &self.machine_id)?;
-        ensure(sealed_log::keeps_log(view.state, &self.machine_id), || {
+        // Otherwise a node could repeat a request that was ordered in clear.
+        ensure(sealed_log::encrypts(view.state, &self.machine_id), || {
             precond(reason!("machine.relay"))
         })
     }

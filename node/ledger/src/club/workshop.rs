@@ -42,6 +42,7 @@ use crate::jobs::email;
 use records::{Record, TOOLS_BY_SITE};
 
 pub(super) use actions::phone::relayed;
+pub(super) use passes::PHONES;
 pub(crate) use personal::merge;
 
 pub(crate) static FEATURE: Feature = Feature {
@@ -102,7 +103,6 @@ pub(crate) static FEATURE: Feature = Feature {
     member_left_site: bookings::review,
     tool_reported: sessions::reported,
     workshop_reported: daily::reported,
-    migrations: &[&passes::PHONES],
     ..Feature::NONE
 };
 

@@ -6,6 +6,7 @@ mod upkeep;
 use axum::{extract::Path, response::Response};
 use dctrl_proto::{
     calendar::Zone,
+    phone::OWN_SESSION,
     site::Permission,
     v1::{
         Booking, Club, FobAllow, ListFobsRequest, Refusal, Tool, ToolSession, ToolStart, ToolStop,
@@ -84,6 +85,9 @@ impl Page<'_> {
                 @if is_starting { p role="status" { (t!("workshop-is-starting")) " " a href=(self.path) { (t!("workshop-look-again")) } } }
                 @if !wiring.reader.is_empty() { p { (t!("workshop-hold-fob")) } }
                 @if tool.rules().by_phone { (self.form::<ToolStart>(json!({})).main().inline(&t!("workshop-switch-on"))) }
+            }
+            @if tool.is_use_unknown && self.skills.is_trained {
+                (self.form::<ToolStop>(json!({"session_id": OWN_SESSION})).note(t!("workshop-use-unknown")).quiet().inline(&t!("workshop-end-session")))
             }
         }
     }

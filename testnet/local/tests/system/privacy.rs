@@ -3,6 +3,7 @@
 //! The club's only data custodian is the node bravo. The other operator runs alpha, and has the
 //! federation's highest role.
 
+mod machines;
 mod readers;
 mod search;
 mod steps;
@@ -180,6 +181,7 @@ async fn each_text_is_found_by_exactly_those_readers_whom_the_manual_names() -> 
     steps::take_a_card(&mut club).await?;
     steps::report_a_fault(&mut club).await?;
     steps::write_to_the_group(&mut club).await?;
+    machines::report_who_came(&mut club).await?;
     // The markers after these are not about Dora, or not from her.
     let about_dora = club.markers.len();
     let to_group = json!({"site_id": "alpha", "group": "some"});

@@ -24,6 +24,7 @@ workshop-settings-of-tool = Einstellungen dieses Werkzeugs
 workshop-free = Frei
 workshop-free-until = Frei bis { $time }
 workshop-booked-until = Gebucht bis { $time }
+workshop-use-unknown = Dieser Server sieht nicht, ob das Werkzeug in Benutzung ist. Wenn du es gestartet hast, kannst du deine Nutzung trotzdem beenden.
 workshop-not-booked = Nicht gebucht
 workshop-tools-on-day = Nutzung von Werkzeugen am { $day }
 workshop-charged-daily = Die Nutzungen eines Tages werden kurz vor Mitternacht zusammen von deinem Guthaben abgebucht.

@@ -24,6 +24,7 @@ workshop-settings-of-tool = Settings of this tool
 workshop-free = Available
 workshop-free-until = Available until { $time }
 workshop-booked-until = Booked until { $time }
+workshop-use-unknown = This server cannot see whether the tool is in use. If you have started it, you can still end your session.
 workshop-not-booked = Not booked
 workshop-tools-on-day = Use of tools on { $day }
 workshop-charged-daily = A day's sessions are taken from your balance together, shortly before midnight.

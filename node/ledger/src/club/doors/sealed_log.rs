@@ -96,11 +96,13 @@ pub(in crate::club) fn keeps_log(state: &dyn StateRead, id: &MachineId) -> bool 
         .any(|table| state.get(&text(table, id)).is_some())
 }
 
-/// Whether a machine encrypts its log. One that can reports a batch as soon as it has a key.
+/// Whether a machine encrypts its log. One that can reports a batch as soon as it has a key, and then
+/// every four hours. One that has stopped doing so has been replaced by an older release.
 #[must_use]
 pub fn encrypts(state: &dyn StateRead, id: &MachineId) -> bool {
-    last_batch_ms(state, id) > 0
-        && machine_records::find(state, id).is_ok_and(|it| log_key(state, &it.site).is_some())
+    let (last_ms, machine) = (last_batch_ms(state, id), machine_records::find(state, id).unwrap_or_default());
+    let is_expected = |key: LogKey| key.public_key.is_empty() || machine.heartbeat_at_ms < last_ms + 5 * HOUR_MS;
+    last_ms > 0 && log_key(state, &machine.site).is_some_and(is_expected)
 }
 
 /// A batch that does not fit is dropped, because refusing it would hold up all later reports.

@@ -33,15 +33,13 @@ pub struct Relay {
     pub subject: String,
 }
 
-/// Prepares an action that [`admit`](crate::admit) has refused with [`NEEDS_RELAY`], on the node with
-/// this CURVE key.
+/// Prepares an action that [`admit`](crate::admit) has refused with [`NEEDS_RELAY`].
 ///
 /// # Errors
 /// If what the agent has shown to this node speaks against it.
 pub fn relay(
     state: &dyn StateRead,
     now_ms: u64,
-    curve_key: &[u8],
     action: &SignedAction,
 ) -> Result<Relay, Refusal> {
     let scope = Scope::open(state, tables::meta(state).height, now_ms);
@@ -53,7 +51,7 @@ pub fn relay(
             doors::phone_list::pass(state, &doors::entrance(state, &id)?, caller.member_id()?);
         (id.clone(), pass, id.into())
     } else {
-        workshop::relayed(state, now_ms, curve_key, &caller, body)?
+        workshop::relayed(state, now_ms, &caller, body)?
     };
     Ok(Relay {
         machine: machine_records::find(state, &machine_id)?,

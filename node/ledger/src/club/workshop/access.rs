@@ -26,6 +26,8 @@ pub(super) struct Skills {
     pub(super) is_trained: bool,
     pub(super) is_trainer: bool,
     pub(super) is_maintainer: bool,
+    /// They are that even without an office.
+    pub(super) is_appointed: bool,
 }
 
 pub(super) fn visit(
@@ -117,6 +119,7 @@ impl User {
         Skills {
             is_trained: !held.is_empty() || (is_member && !tool.rules().needs_training),
             is_trainer: own().any(|it| it.is_trainer),
+            is_appointed: own().any(|it| it.is_maintainer),
             is_maintainer: own().any(|it| it.is_maintainer)
                 || permits(&self.roles, Permission::Machines),
         }

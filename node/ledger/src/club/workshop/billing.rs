@@ -29,8 +29,6 @@ pub(super) static EXPIRIES: Queue = Queue {
     fire: |scope, path| scope.delete(text(FREE_MINUTES, path)),
 };
 const COUNT_LIFE_MS: u64 = 62 * DAY_MS;
-/// The counts of one tool in an agent's list, which has to fit into a frame.
-const LISTED_MAX: usize = 100;
 
 fn month(scope: &Scope<'_>, tool: &Tool, time_ms: u64) -> String {
     club_records::zone(scope, &tool.site_id)
@@ -88,7 +86,7 @@ pub(super) fn plan_id(state: &dyn StateRead, site_id: &SiteId, member_id: &Membe
 }
 
 /// What sessions in clear have used up of a tool's free hours this month.
-pub(super) fn free_minutes_used(scope: &Scope<'_>, tool: &Tool) -> Vec<FreeMinutes> {
+pub(super) fn free_minutes_used(scope: &Scope<'_>, tool: &Tool, count_max: usize) -> Vec<FreeMinutes> {
     let month = month(scope, tool, scope.time_ms());
     let prefix = text(FREE_MINUTES, &format!("{}/{month}/", tool.id));
     let used = |(key, value): (Vec<u8>, Vec<u8>)| FreeMinutes {
@@ -99,7 +97,7 @@ pub(super) fn free_minutes_used(scope: &Scope<'_>, tool: &Tool) -> Vec<FreeMinut
         minutes: tables::decode(&key, &value),
     };
     tables::walk(scope, &prefix)
-        .take(LISTED_MAX)
+        .take(count_max)
         .map(used)
         .collect()
 }

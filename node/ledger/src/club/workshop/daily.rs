@@ -5,15 +5,15 @@
 
 use dctrl_proto::account::AMOUNT_MAX;
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{Booking, Machine, Tool, ToolAgent, ToolCharge, ToolUse, WorkshopReport};
+use dctrl_proto::v1::{Booking, Machine, MemberId, SiteId, Tool, ToolCharge, ToolUse, WorkshopReport};
 
 use super::records::Record;
 use super::sessions::{self, REPORTED_MS_MAX};
-use super::{billing, passes, tools_at};
+use super::{billing, lists, passes, tools_at};
 use crate::StateRead;
 use crate::club::fobs;
 use crate::club::member_records::merge::survivor;
-use crate::core::money::DAY_MS;
+use crate::core::money::{DAY_MS, HOUR_MS};
 use crate::core::scope::Scope;
 use crate::identity::club_records;
 use crate::money::accounts;
@@ -21,7 +21,7 @@ use crate::money::accounts;
 pub(super) fn reported(scope: &mut Scope<'_>, machine: &Machine, report: &WorkshopReport) {
     let is_its_own = report.site_id == machine.site
         && !machine.quarantined
-        && ToolAgent::find(scope, &machine.id).is_some();
+        && lists::may_bill(scope, &machine.id);
     let Some(day) = Day::parse(&report.day).filter(|_| is_its_own) else {
         return;
     };
@@ -44,7 +44,7 @@ pub(super) fn reported(scope: &mut Scope<'_>, machine: &Machine, report: &Worksh
     if !is_recent || !is_new {
         return;
     }
-    sessions::close_claim(scope, &machine.id, &report.id, noon_ms.max(now_ms));
+    sessions::close_claim(scope, &machine.id, &report.id, noon_ms.max(now_ms) + REPORTED_MS_MAX + DAY_MS);
     if let Some(it) = &report.charge {
         charge(scope, machine, report, it);
     }
@@ -62,21 +62,35 @@ pub(super) fn reported(scope: &mut Scope<'_>, machine: &Machine, report: &Worksh
     }
 }
 
+/// For how long a session can begin after its user has lost their pass, and then wait for midnight.
+fn wait_hours(tools: &[Tool]) -> u32 {
+    tools.iter().map(|it| it.rules().offline_hours).max().unwrap_or(0) + 24
+}
+
+/// The owner of the claims that stand for lost passes. No tool or machine has such an id.
+fn left(site_id: &SiteId) -> String {
+    format!("{site_id}/left")
+}
+
+/// Somebody has lost their pass, and can still be charged for the sessions that are not reported yet.
+pub(super) fn pass_ended(scope: &mut Scope<'_>, site_id: &SiteId, tools: &[Tool], id: &MemberId) {
+    let due_ms = scope.time_ms() + u64::from(wait_hours(tools)) * HOUR_MS;
+    sessions::close_claim(scope, &left(site_id), id, due_ms);
+}
+
 fn charge(scope: &mut Scope<'_>, machine: &Machine, report: &WorkshopReport, it: &ToolCharge) {
     let Some(terms) = accounts::terms_at(scope, &machine.site) else {
         return;
     };
-    let wait_hours = tools_at(scope, &machine.site)
-        .into_iter()
-        .map(|it| it.rules().offline_hours)
-        .max();
-    let wait_hours = wait_hours.unwrap_or(0) + 24;
+    let (site_id, id) = (&machine.site, &it.member_id);
+    let may_charge = sessions::may_charge(scope, site_id, wait_hours(&tools_at(scope, site_id)), id)
+        || scope.get(&sessions::claim_key(&left(site_id), id)).is_some();
     let is_blocked = !it.offline_fob_id.is_empty()
         && !fobs::find(scope, &it.offline_fob_id)
             .is_ok_and(|fob| passes::is_valid(scope, &fob, &machine.site));
     if it.amount > 0
         && !is_blocked
-        && sessions::may_charge(scope, &machine.site, wait_hours, &it.member_id)
+        && may_charge
     {
         let used = ToolUse {
             day: report.day.clone(),

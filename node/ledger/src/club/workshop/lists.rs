@@ -34,6 +34,7 @@ const RENEWALS: u64 = 24;
 /// The room for users and for bookings in a list, which has to fit into a frame.
 const USER_BYTES_MAX: usize = 400 << 10;
 const PASSES_MAX: usize = 20_000;
+const FREE_COUNTS_MAX: usize = 2_000;
 /// The pause after a list, for each user or booking that went into it.
 const PAUSE_MS: u64 = 2;
 
@@ -52,6 +53,15 @@ struct Issue {
     /// When the last list becomes old, or 0 if it has no tools.
     #[prost(uint64, tag = "2")]
     old_ms: u64,
+    /// When the last list was issued that replaced one with tools.
+    #[prost(uint64, tag = "3")]
+    had_tools_ms: u64,
+}
+
+/// Whether the board has given a machine tools, or had done so for a day that may still be reported.
+pub(super) fn may_bill(scope: &Scope<'_>, machine_id: &MachineId) -> bool {
+    let it = last(scope, machine_id);
+    it.old_ms > 0 || (it.had_tools_ms > 0 && scope.time_ms() < it.had_tools_ms + 48 * HOUR_MS)
 }
 
 fn last(state: &dyn StateRead, machine_id: &MachineId) -> Issue {
@@ -143,6 +153,7 @@ fn add_billing(scope: &Scope<'_>, site_id: &SiteId, tools: &[Tool], list: &mut T
     if let Some(terms) = &terms {
         (list.currency, list.key_limit) = (terms.currency.clone(), terms.key_limit());
     }
+    let mut room = FREE_COUNTS_MAX;
     for (tool, listed) in tools.iter().zip(&mut list.tools) {
         let mut trainings = tool
             .training_ids
@@ -152,7 +163,8 @@ fn add_billing(scope: &Scope<'_>, site_id: &SiteId, tools: &[Tool], list: &mut T
         listed.by_phone = tool.rules().by_phone;
         listed.prices = tool.prices.filter(|_| terms.is_some());
         listed.free_hours.clone_from(&tool.free_hours);
-        listed.free_minutes_used = billing::free_minutes_used(scope, tool);
+        listed.free_minutes_used = billing::free_minutes_used(scope, tool, room);
+        room -= listed.free_minutes_used.len();
         for it in &mut listed.bookings {
             let due_ms = bookings::DEADLINES.due_ms(scope, &format!("{}/{}", tool.id, it.from_ms));
             it.release_ms = due_ms.filter(|ms| *ms < it.until_ms).unwrap_or(0);
@@ -174,6 +186,7 @@ fn users(state: &Scope<'_>, site_id: &SiteId, tools: &[Tool]) -> Vec<(String, Li
             uses: mask(&pass.uses),
             maintains: mask(&pass.maintains),
             trains: mask(&pass.trains),
+            appointed: mask(&pass.appointed),
             fobs: pass.fobs,
             phones: pass.phones,
             plan_id: pass.plan_id,
@@ -243,7 +256,9 @@ fn issue(scope: &mut Scope<'_>, machine_id: &MachineId) {
         add_billing(scope, &machine.site, &tools, &mut list);
     }
     let rows = list.users.len() + list.tools.iter().map(|it| it.bookings.len()).sum::<usize>();
+    let before = scope.has(Change::UseStaysPrivate).then(|| last(scope, machine_id));
     let issue = Issue {
+        had_tools_ms: before.map_or(0, |it| if it.old_ms > 0 { now_ms } else { it.had_tools_ms }),
         next_ms: now_ms + PAUSE_MS * rows as u64,
         old_ms: (tools.iter().map(life_ms).min()).map_or(0, |life_ms| now_ms + life_ms / RENEWALS),
     };

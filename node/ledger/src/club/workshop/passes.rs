@@ -66,10 +66,12 @@ pub(super) struct Pass {
     pub(super) phones: Vec<u8>,
     #[prost(string, tag = "9")]
     pub(super) plan_id: String,
+    #[prost(string, repeated, tag = "10")]
+    pub(super) appointed: Vec<String>,
 }
 
 /// Adds phones and plans to the passes.
-pub(super) static PHONES: Migration = Migration {
+pub(in crate::club) static PHONES: Migration = Migration {
     name: "tool-passes-for-phones",
     table: Tool::TABLE,
     visit: |scope, key, value| {
@@ -142,6 +144,7 @@ pub(super) fn phone_pass(state: &dyn StateRead, id: &MemberId) -> Option<Vec<u8>
         stops: phones::may_sign::<ToolStop>(limits),
         pays: limits.is_none_or(|it| spending::may_spend(member.origin_of(key), it)),
         is_limited: limits.is_some(),
+        is_admin: limits.is_none_or(|it| it.desk),
         ..PhoneKey::default()
     })
 }
@@ -171,18 +174,18 @@ fn worked_out(
     }
     for tool in tools {
         let id = || tool.id.clone();
-        match user.require_use(state, tool) {
+        let skills = match user.require_use(state, tool) {
             Ok(skills) => {
                 pass.uses.push(id());
-                pass.maintains.extend(skills.is_maintainer.then(id));
                 pass.trains.extend(skills.is_trainer.then(id));
+                skills
             }
             // They can still end somebody's session.
-            Err(_) if has_phones => pass
-                .maintains
-                .extend(user.skills(state, tool).is_maintainer.then(id)),
-            Err(_) => {}
-        }
+            Err(_) if has_phones => user.skills(state, tool),
+            Err(_) => continue,
+        };
+        pass.maintains.extend(skills.is_maintainer.then(id));
+        pass.appointed.extend((has_phones && skills.is_appointed).then(id));
     }
     Some(pass).filter(|it| !it.uses.is_empty() || !it.maintains.is_empty())
 }
@@ -198,7 +201,12 @@ fn update(scope: &mut Scope<'_>, site_id: &SiteId, tools: &[Tool], id: &MemberId
     ) {
         (right, stored) if right == stored => return,
         (Some(right), _) => scope.put(key, &right),
-        (None, _) => scope.delete(key),
+        (None, _) => {
+            scope.delete(key);
+            if scope.has(Change::UseStaysPrivate) {
+                super::daily::pass_ended(scope, site_id, tools, id);
+            }
+        }
     }
     for wiring in tools.iter().filter_map(|tool| tool.wiring.as_ref()) {
         super::lists::renew(scope, &wiring.machine_id);

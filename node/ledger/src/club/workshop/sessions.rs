@@ -214,14 +214,13 @@ pub(super) fn may_charge(
         }
 }
 
-/// Notes that something has been billed, for as long as it could be reported again after `time_ms`.
-pub(super) fn close_claim(scope: &mut Scope<'_>, owner_id: &str, id: &str, time_ms: u64) {
+/// Notes until `due_ms` that something has ended.
+pub(super) fn close_claim(scope: &mut Scope<'_>, owner_id: &str, id: &str, due_ms: u64) {
     let ended = Claim {
         has_ended: true,
         ..Claim::default()
     };
     scope.put(claim_key(owner_id, id), &ended);
-    let due_ms = time_ms + REPORTED_MS_MAX + DAY_MS;
     CLAIM_EXPIRIES.set(scope, &format!("{owner_id}/{id}"), Some(due_ms));
 }
 
@@ -268,7 +267,7 @@ fn follow(
         if claim.is_limited {
             spending::count_limited(scope, &session.member_id, &tool.site_id, session.cost);
         }
-        close_claim(scope, &tool.id, id, scope.time_ms());
+        close_claim(scope, &tool.id, id, scope.time_ms() + REPORTED_MS_MAX + DAY_MS);
     }
     tool.save(scope);
     save(scope, session);

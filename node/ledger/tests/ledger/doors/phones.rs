@@ -28,7 +28,7 @@ fn private() -> Federation {
 /// The pass with which a node would relay Bob's request.
 fn bobs_pass(all: &mut Federation) -> Vec<u8> {
     let action = all.written(BOB, "door.open", &front());
-    let relay = query::relay(&all.state, all.now_ms, &[], &action).unwrap();
+    let relay = query::relay(&all.state, all.now_ms, &action).unwrap();
     relay.request.pass
 }
 
@@ -65,8 +65,20 @@ fn a_door_that_encrypts_takes_only_relayed_requests_of_those_on_its_list() {
     }
 }
 
+#[test]
+fn a_door_takes_requests_either_in_clear_or_relayed_so_that_none_counts_twice() {
+    let mut all = private();
+    let relay = json!({"machine_id": "front", "sealed": "00"});
+    all.does(NODES[0], "machine.relay", relay.clone());
+    // Its agent is replaced by one that reports no batches.
+    all.wait(6 * crate::clubs::HOUR);
+    beat(&mut all);
+    all.does(BOB, "door.open", front());
+    assert_eq!(all.says(NODES[0], "machine.relay", &relay), "machine.relay");
+}
+
 inventory::submit!(crate::released::growth::Samples(|| {
-    let mut all = hall();
+    let mut all = private();
     let relay = json!({"machine_id": "front", "sealed": "00"});
     let signed = vec![all.written(NODES[0], "machine.relay", &relay)];
     (all, signed)

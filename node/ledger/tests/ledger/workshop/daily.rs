@@ -59,6 +59,21 @@ fn a_days_sum_is_charged_once_and_only_to_those_whom_the_club_may_charge() {
 }
 
 #[test]
+fn only_an_agent_with_tools_charges_and_also_a_guest_who_has_left_since_the_session() {
+    let mut shop = Shop::private();
+    shop.add_alice();
+    shop.does(OPERATOR, "training.record", json!({"member_id": "alice"}));
+    grant(&mut shop.all, OPERATOR, "hall", "alice", &[]);
+    shop.does(OPERATOR, "tool.connect", json!({}));
+    shop.all.wait(HOUR);
+    shop.sum("a", charge("alice", 4));
+    assert_eq!(shop.alices_balance(), -4);
+    (0..49).for_each(|_| shop.all.wait(HOUR));
+    shop.sum("b", charge("bob", 4));
+    assert_eq!(shop.all.bobs().balance, 1_000);
+}
+
+#[test]
 fn the_agents_list_follows_prices_and_says_when_a_booking_would_be_released() {
     let mut shop = Shop::private();
     shop.change(json!({}), json!({"per_hour": 7}));
@@ -96,7 +111,7 @@ fn a_start_and_a_stop_are_relayed_and_erasure_hides_the_sessions_before_it() {
     let start = shop
         .all
         .written(BOB, "tool.start", &shop.payload("tool.start", json!({})));
-    let relay = query::relay(&shop.all.state, shop.all.now_ms, &[], &start).unwrap();
+    let relay = query::relay(&shop.all.state, shop.all.now_ms, &start).unwrap();
     let digest = dctrl_proto::phone::pass_digest(&relay.request.pass);
     assert!(shop.list().users.iter().any(|it| it.phones == digest));
 

@@ -37,7 +37,7 @@ impl Shop {
         id
     }
 
-    fn alices_balance(&self) -> i64 {
+    pub(super) fn alices_balance(&self) -> i64 {
         let terms = query::account_terms(&self.all.state, &"hall".into()).unwrap();
         query::site_account(&self.all.state, &terms, &"alice".into()).balance
     }

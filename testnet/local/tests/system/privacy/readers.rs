@@ -133,6 +133,8 @@ pub(super) async fn bring_in(club: &Club) -> Result<()> {
 #[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
 enum Moment {
     InTheClub,
+    /// The club's door belongs to the club beta.
+    DoorSold,
     Moved,
     Erased,
     /// Max has the first club, and its former staff are members.
@@ -203,15 +205,17 @@ impl Reading<'_> {
     fn check(&self, moment: Moment) -> Result<()> {
         let mut questions = search::questions(self.list)?;
         questions.extend(search::to_decrypt(self.ciphertexts));
-        // A club has no page for its entries about somebody who has moved on.
+        // A club has no page for its entries about somebody who has moved on, or at a door that it has sold.
         let is_shown = |it: &Marker| {
-            moment == Moment::InTheClub || !["entries", "before_import"].contains(&it.field.1)
+            let has_no_page = ["entries", "before_import", "fob_id", "used"].contains(&it.field.1);
+            moment == Moment::InTheClub || !has_no_page
         };
         let mut all = Vec::new();
         for person in PEOPLE {
             let found = [
                 search::ask(self.club, self.custodian, &[person], &questions)?,
                 search::pages(self.club, CUSTODIAN, person)?,
+                search::feeds(self.club, CUSTODIAN, person)?,
             ];
             let faults =
                 self.faults(&found.concat(), is_shown, |kind| moment.roles(person, kind))?;
@@ -248,11 +252,30 @@ impl Reading<'_> {
         Ok(())
     }
 
+    /// The secret of each calendar's address is its reader's name.
+    async fn subscribe_to_feeds(&self) -> Result<()> {
+        let place = r#"{"is_on":true,"latitude":"52.52","longitude":"13.405"}"#;
+        self.club.run(&format!(r#"submit space.set {{"site_id":"alpha","settings":{place}}}"#)).await?;
+        self.club.run(r#"submit calendar.allow {"site_id":"alpha","is_on":true}"#).await?;
+        for name in PEOPLE.iter().filter(|it| **it != "max") {
+            let digest = hex::encode(dctrl_proto::sso::secret_digest(name));
+            let feed = format!(r#"{{"site_id":"alpha","token_digest":"{digest}"}}"#);
+            self.club.run(&format!("--key keys/{name}.key submit calendar.set {feed}")).await?;
+        }
+        let title = self.markers.iter().rfind(|it| it.action == "promise.edit" && it.field.1 == "title");
+        let title = &title.context("no marker")?.text;
+        let has_task = |node| anyhow::Ok(search::contains(&search::feeds(self.club, node, "dora")?, title));
+        ensure!(has_task(CUSTODIAN)? && !has_task(super::OUTSIDER)?, "Dora's calendar");
+        Ok(())
+    }
+
     /// Ends with Dora erased.
     pub(super) async fn through_all_changes(&self) -> Result<()> {
         self.check_outbox().await?;
+        self.subscribe_to_feeds().await?;
         self.check(Moment::InTheClub)?;
-        let changes: [(_, &[&str]); 3] = [
+        let changes: [(_, &[&str]); 4] = [
+            (Moment::DoorSold, &["machines set front --site beta"]),
             (
                 Moment::Moved,
                 &[

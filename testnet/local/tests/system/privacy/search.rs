@@ -92,6 +92,7 @@ pub(super) fn questions(list: &str) -> Result<Vec<(&'static str, Value)>> {
             json!({"site_id": "alpha", "member_id": "dora"}),
         ),
         ("ListFobs", json!({"member_id": "dora"})),
+        ("ListPassages", json!({"machine_id": "front"})),
         ("Search", json!({"query": "mark"})),
     ];
     for (method, request, _) in QUERIES.iter().filter(|(method, ..)| *method != "Follow") {
@@ -175,4 +176,14 @@ pub(super) fn pages(club: &Club, node: u16, reader: &str) -> Result<Vec<u8>> {
     }
     ensure!(next > starts.len(), "{reader} is shown no pages");
     Ok(all.into_bytes())
+}
+
+/// The club's public status, and a reader's calendar if they have one.
+pub(super) fn feeds(club: &Club, node: u16, reader: &str) -> Result<Vec<u8>> {
+    let mut all = Vec::new();
+    for path in ["spaceapi/alpha", &format!("calendars/{reader}/{reader}.ics")] {
+        let url = format!("{}{path}", club.stage.pages_url(node));
+        web::stream("GET", &url, &[], "")?.1.read_to_end(&mut all)?;
+    }
+    Ok(String::from_utf8_lossy(&all).replace("\r\n ", "").into())
 }

@@ -89,7 +89,7 @@ pub(super) async fn live_in_the_club(club: &mut Club, contract: &str) -> Result<
         .act(
             &dora,
             "promise.make",
-            json!({"list_id": list, "kind": "Chore", "fields": {"tags": [""]}}),
+            json!({"list_id": list, "kind": "Chore", "fields": {"tags": [""], "due_on": "2099-01-01"}}),
         )
         .await?;
     club.act(

@@ -14,7 +14,7 @@ use super::super::sessions::{self, Claim};
 use super::super::{billing, bookings, known_tool, passes, query};
 use super::tools::within;
 use crate::StateRead;
-use crate::club::doors::{sealed_log, shown};
+use crate::club::doors::shown;
 use crate::club::phones;
 use crate::core::caller::Caller;
 use crate::core::refuse::{aborted, denied, ensure, exhausted, not_found, precond};
@@ -61,12 +61,11 @@ fn require_stop(
     })
 }
 
-/// The agent, the pass and the session's id for a start or stop that the node with this CURVE key relays.
+/// The agent, the pass and the session's id for a start or stop that a node relays.
 /// The agent decides, but cannot answer, so a custodian refuses what it knows would come to nothing.
 pub(in crate::club) fn relayed(
     state: &dyn StateRead,
     now_ms: u64,
-    curve_key: &[u8],
     caller: &Caller,
     body: &ActionBody,
 ) -> Result<(MachineId, Option<Vec<u8>>, String), Refusal> {
@@ -82,8 +81,8 @@ pub(in crate::club) fn relayed(
         caller.member_id()?,
     );
     let machine_id = tool.wiring.clone().unwrap_or_default().machine_id;
-    let running = query::running_session(state, now_ms, &tool);
     let id = if body.name == ToolStart::NAME {
+        let running = query::running_session(state, now_ms, &tool);
         ensure(running.is_none(), || precond(reason!("tool.in_use")))?;
         let is_limited = caller.limits.is_some() && !tool.prices.unwrap_or_default().is_free();
         ensure(
@@ -101,10 +100,10 @@ pub(in crate::club) fn relayed(
         shown::expect(state, &machine_id, session);
         session_id(&caller.action_id)
     } else {
-        let key = sealed_log::log_key(state, &tool.site_id).unwrap_or_default();
-        match running.filter(|it| it.id == asked.session_id) {
-            Some(it) => require_stop(state, caller, &tool, &it)?,
-            None => ensure(key.custodians.iter().all(|it| it != curve_key), has_ended)?,
+        let mut shown = shown::shown_sessions(state, now_ms, Some(&machine_id)).into_iter();
+        if let Some((_, it)) = shown.find(|(_, it)| it.id == asked.session_id) {
+            ensure(it.ended_ms == 0, has_ended)?;
+            require_stop(state, caller, &tool, &it)?;
         }
         asked.session_id
     };
