@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use dctrl_proto::calendar::{Day, Zone};
 use dctrl_proto::door::is_listed;
-use dctrl_proto::v1::{ToolList, 
-    ListedTool, ListedUser, MemberId, SiteId, ToolCharge, ToolSession, ToolTotals, ToolUse,
-    ToolUser, WorkshopReport,
+use dctrl_proto::v1::{
+    ListedTool, ListedUser, MemberId, SiteId, ToolCharge, ToolList, ToolSession, ToolTotals,
+    ToolUse, ToolUser, WorkshopReport,
 };
 use dctrl_proto::workshop::Permit;
 use ring::digest::{SHA256, digest};
@@ -235,9 +235,16 @@ impl Workshop {
                 ..Bill::default()
             });
             if cost > 0 {
-                let is_in_doubt = session.is_offline && !is_confirmed(&self.list, &session.fob_id, session.started_ms);
-                let fob_id = hex::encode(if is_in_doubt { &session.fob_id[..] } else { &[] });
-                bill.offline_ms = bill.offline_ms.max(session.started_ms * u64::from(is_in_doubt));
+                let is_in_doubt = session.is_offline
+                    && !is_confirmed(&self.list, &session.fob_id, session.started_ms);
+                let fob_id = hex::encode(if is_in_doubt {
+                    &session.fob_id[..]
+                } else {
+                    &[]
+                });
+                bill.offline_ms = bill
+                    .offline_ms
+                    .max(session.started_ms * u64::from(is_in_doubt));
                 *bill
                     .costs
                     .entry(member_id.clone())
@@ -272,7 +279,9 @@ impl Workshop {
     pub(super) fn set_list(&mut self, list: ToolList) {
         if let Some(bill) = &mut self.saved.bills.open {
             for own in bill.costs.values_mut() {
-                let is_sure = |id: &String, _: &mut u64| is_confirmed(&list, &hex::decode(id).unwrap_or_default(), bill.offline_ms);
+                let is_sure = |id: &String, _: &mut u64| {
+                    is_confirmed(&list, &hex::decode(id).unwrap_or_default(), bill.offline_ms)
+                };
                 let sum: u64 = own.extract_if(.., is_sure).map(|(_, cost)| cost).sum();
                 if sum > 0 {
                     *own.entry(String::new()).or_default() += sum;

@@ -51,14 +51,24 @@ impl Workshop {
                 let Some(session) = tool.session() else {
                     return;
                 };
-                let is_own = session.payer.iter().any(|it| it.user.member_id == request.member_id);
+                let is_own = session
+                    .payer
+                    .iter()
+                    .any(|it| it.user.member_id == request.member_id);
                 let is_maintainer = |it: &ListedUser| {
-                    let mask = if request.key.is_admin { it.maintains } else { it.appointed };
+                    let mask = if request.key.is_admin {
+                        it.maintains
+                    } else {
+                        it.appointed
+                    };
                     is_meant(it) && self.list.is_in(&asked.tool_id, mask)
                 };
-                let ends_any = tool.wiring.busy_watts > 0 && self.list.users.iter().any(is_maintainer);
+                let ends_any =
+                    tool.wiring.busy_watts > 0 && self.list.users.iter().any(is_maintainer);
                 let is_named = session.id == asked.session_id;
-                if (is_named && ends_any) || (is_own && (is_named || asked.session_id == OWN_SESSION)) {
+                if (is_named && ends_any)
+                    || (is_own && (is_named || asked.session_id == OWN_SESSION))
+                {
                     self.stop(time, &asked.tool_id);
                 }
             }

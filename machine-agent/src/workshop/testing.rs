@@ -65,10 +65,21 @@ impl Workshop {
         for (tool_id, test) in std::mem::take(&mut self.tests) {
             // The ledger does not know of this session, so it could not refuse. The plug has just obeyed.
             let wiring = self.list.tool(&tool_id).and_then(|it| it.wiring.as_ref());
-            if let Some(it) = self.saved.tools.get(&tool_id).filter(|it| Some(&it.wiring) == wiring)
-                && it.session().is_some_and(|it| it.was_on && it.payer.is_some())
+            if let Some(it) = self
+                .saved
+                .tools
+                .get(&tool_id)
+                .filter(|it| Some(&it.wiring) == wiring)
+                && it
+                    .session()
+                    .is_some_and(|it| it.was_on && it.payer.is_some())
             {
-                self.out.push(result(&tool_id, &test.id, &it.wiring.plug, ToolTestResult::Passed));
+                self.out.push(result(
+                    &tool_id,
+                    &test.id,
+                    &it.wiring.plug,
+                    ToolTestResult::Passed,
+                ));
                 continue;
             }
             let obstacle = self.obstacle(time.now_ms, &tool_id);

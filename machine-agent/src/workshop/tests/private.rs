@@ -249,7 +249,13 @@ fn a_fob_that_is_on_a_later_list_pays_for_what_it_started_offline() {
     rig.work(1, 1);
     rig.skip_to(DAY);
     assert_eq!(rig.charges(), [("member-1", 3)]);
-    assert!(rig.told[0].1.charge.iter().all(|it| it.offline_fob_id.is_empty()));
+    assert!(
+        rig.told[0]
+            .1
+            .charge
+            .iter()
+            .all(|it| it.offline_fob_id.is_empty())
+    );
 }
 
 #[test]

@@ -100,8 +100,12 @@ pub(in crate::club) fn keeps_log(state: &dyn StateRead, id: &MachineId) -> bool 
 /// every four hours. One that has stopped doing so has been replaced by an older release.
 #[must_use]
 pub fn encrypts(state: &dyn StateRead, id: &MachineId) -> bool {
-    let (last_ms, machine) = (last_batch_ms(state, id), machine_records::find(state, id).unwrap_or_default());
-    let is_expected = |key: LogKey| key.public_key.is_empty() || machine.heartbeat_at_ms < last_ms + 5 * HOUR_MS;
+    let (last_ms, machine) = (
+        last_batch_ms(state, id),
+        machine_records::find(state, id).unwrap_or_default(),
+    );
+    let is_expected =
+        |key: LogKey| key.public_key.is_empty() || machine.heartbeat_at_ms < last_ms + 5 * HOUR_MS;
     last_ms > 0 && log_key(state, &machine.site).is_some_and(is_expected)
 }
 

@@ -37,11 +37,7 @@ pub struct Relay {
 ///
 /// # Errors
 /// If what the agent has shown to this node speaks against it.
-pub fn relay(
-    state: &dyn StateRead,
-    now_ms: u64,
-    action: &SignedAction,
-) -> Result<Relay, Refusal> {
+pub fn relay(state: &dyn StateRead, now_ms: u64, action: &SignedAction) -> Result<Relay, Refusal> {
     let scope = Scope::open(state, tables::meta(state).height, now_ms);
     let envelope = envelope::read(&Rc::new(action.clone()), &scope)?.judged(|| true)?;
     let (caller, body) = (Caller::identify(&scope, &envelope)?, &envelope.body);

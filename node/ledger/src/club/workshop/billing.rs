@@ -86,7 +86,11 @@ pub(super) fn plan_id(state: &dyn StateRead, site_id: &SiteId, member_id: &Membe
 }
 
 /// What sessions in clear have used up of a tool's free hours this month.
-pub(super) fn free_minutes_used(scope: &Scope<'_>, tool: &Tool, count_max: usize) -> Vec<FreeMinutes> {
+pub(super) fn free_minutes_used(
+    scope: &Scope<'_>,
+    tool: &Tool,
+    count_max: usize,
+) -> Vec<FreeMinutes> {
     let month = month(scope, tool, scope.time_ms());
     let prefix = text(FREE_MINUTES, &format!("{}/{month}/", tool.id));
     let used = |(key, value): (Vec<u8>, Vec<u8>)| FreeMinutes {

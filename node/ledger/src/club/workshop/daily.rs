@@ -5,7 +5,9 @@
 
 use dctrl_proto::account::AMOUNT_MAX;
 use dctrl_proto::calendar::Day;
-use dctrl_proto::v1::{Booking, Machine, MemberId, SiteId, Tool, ToolCharge, ToolUse, WorkshopReport};
+use dctrl_proto::v1::{
+    Booking, Machine, MemberId, SiteId, Tool, ToolCharge, ToolUse, WorkshopReport,
+};
 
 use super::records::Record;
 use super::sessions::{self, REPORTED_MS_MAX};
@@ -44,7 +46,12 @@ pub(super) fn reported(scope: &mut Scope<'_>, machine: &Machine, report: &Worksh
     if !is_recent || !is_new {
         return;
     }
-    sessions::close_claim(scope, &machine.id, &report.id, noon_ms.max(now_ms) + REPORTED_MS_MAX + DAY_MS);
+    sessions::close_claim(
+        scope,
+        &machine.id,
+        &report.id,
+        noon_ms.max(now_ms) + REPORTED_MS_MAX + DAY_MS,
+    );
     if let Some(it) = &report.charge {
         charge(scope, machine, report, it);
     }
@@ -64,7 +71,12 @@ pub(super) fn reported(scope: &mut Scope<'_>, machine: &Machine, report: &Worksh
 
 /// For how long a session can begin after its user has lost their pass, and then wait for midnight.
 fn wait_hours(tools: &[Tool]) -> u32 {
-    tools.iter().map(|it| it.rules().offline_hours).max().unwrap_or(0) + 24
+    tools
+        .iter()
+        .map(|it| it.rules().offline_hours)
+        .max()
+        .unwrap_or(0)
+        + 24
 }
 
 /// The owner of the claims that stand for lost passes. No tool or machine has such an id.
@@ -83,15 +95,15 @@ fn charge(scope: &mut Scope<'_>, machine: &Machine, report: &WorkshopReport, it:
         return;
     };
     let (site_id, id) = (&machine.site, &it.member_id);
-    let may_charge = sessions::may_charge(scope, site_id, wait_hours(&tools_at(scope, site_id)), id)
-        || scope.get(&sessions::claim_key(&left(site_id), id)).is_some();
+    let may_charge =
+        sessions::may_charge(scope, site_id, wait_hours(&tools_at(scope, site_id)), id)
+            || scope
+                .get(&sessions::claim_key(&left(site_id), id))
+                .is_some();
     let is_blocked = !it.offline_fob_id.is_empty()
         && !fobs::find(scope, &it.offline_fob_id)
             .is_ok_and(|fob| passes::is_valid(scope, &fob, &machine.site));
-    if it.amount > 0
-        && !is_blocked
-        && may_charge
-    {
+    if it.amount > 0 && !is_blocked && may_charge {
         let used = ToolUse {
             day: report.day.clone(),
             ..ToolUse::default()

@@ -256,9 +256,17 @@ fn issue(scope: &mut Scope<'_>, machine_id: &MachineId) {
         add_billing(scope, &machine.site, &tools, &mut list);
     }
     let rows = list.users.len() + list.tools.iter().map(|it| it.bookings.len()).sum::<usize>();
-    let before = scope.has(Change::UseStaysPrivate).then(|| last(scope, machine_id));
+    let before = scope
+        .has(Change::UseStaysPrivate)
+        .then(|| last(scope, machine_id));
     let issue = Issue {
-        had_tools_ms: before.map_or(0, |it| if it.old_ms > 0 { now_ms } else { it.had_tools_ms }),
+        had_tools_ms: before.map_or(0, |it| {
+            if it.old_ms > 0 {
+                now_ms
+            } else {
+                it.had_tools_ms
+            }
+        }),
         next_ms: now_ms + PAUSE_MS * rows as u64,
         old_ms: (tools.iter().map(life_ms).min()).map_or(0, |life_ms| now_ms + life_ms / RENEWALS),
     };

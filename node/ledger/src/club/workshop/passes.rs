@@ -185,7 +185,8 @@ fn worked_out(
             Err(_) => continue,
         };
         pass.maintains.extend(skills.is_maintainer.then(id));
-        pass.appointed.extend((has_phones && skills.is_appointed).then(id));
+        pass.appointed
+            .extend((has_phones && skills.is_appointed).then(id));
     }
     Some(pass).filter(|it| !it.uses.is_empty() || !it.maintains.is_empty())
 }

@@ -267,7 +267,12 @@ fn follow(
         if claim.is_limited {
             spending::count_limited(scope, &session.member_id, &tool.site_id, session.cost);
         }
-        close_claim(scope, &tool.id, id, scope.time_ms() + REPORTED_MS_MAX + DAY_MS);
+        close_claim(
+            scope,
+            &tool.id,
+            id,
+            scope.time_ms() + REPORTED_MS_MAX + DAY_MS,
+        );
     }
     tool.save(scope);
     save(scope, session);

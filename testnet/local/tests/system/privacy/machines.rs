@@ -4,7 +4,9 @@ use anyhow::{Context, Result};
 use dctrl_auth::door_log;
 use dctrl_proto::action::Payload;
 use dctrl_proto::text::Privacy;
-use dctrl_proto::v1::{DoorEntries, LogKey, MachineReport, Passage, ToolReport, ToolSession, ToolUse};
+use dctrl_proto::v1::{
+    DoorEntries, LogKey, MachineReport, Passage, ToolReport, ToolSession, ToolUse,
+};
 use dctrl_testnet::{now_ms, until};
 use prost::Message;
 use serde_json::Value;
@@ -28,7 +30,12 @@ pub(super) async fn report_who_came(club: &mut Club) -> Result<()> {
     let mut mark = |field| {
         let (text, privacy) = (marker(), Privacy::Personal);
         let action = MachineReport::NAME;
-        club.markers.push(Marker { text: text.clone(), action, field, privacy });
+        club.markers.push(Marker {
+            text: text.clone(),
+            action,
+            field,
+            privacy,
+        });
         text
     };
     let passage = Passage {
@@ -63,5 +70,7 @@ pub(super) async fn report_who_came(club: &mut Club) -> Result<()> {
         ..MachineReport::default()
     };
     let agent = club.key("front")?;
-    club.submit(&agent, MachineReport::ACTION, report.encode_to_vec()).await.map(drop)
+    club.submit(&agent, MachineReport::ACTION, report.encode_to_vec())
+        .await
+        .map(drop)
 }

@@ -255,17 +255,36 @@ impl Reading<'_> {
     /// The secret of each calendar's address is its reader's name.
     async fn subscribe_to_feeds(&self) -> Result<()> {
         let place = r#"{"is_on":true,"latitude":"52.52","longitude":"13.405"}"#;
-        self.club.run(&format!(r#"submit space.set {{"site_id":"alpha","settings":{place}}}"#)).await?;
-        self.club.run(r#"submit calendar.allow {"site_id":"alpha","is_on":true}"#).await?;
+        self.club
+            .run(&format!(
+                r#"submit space.set {{"site_id":"alpha","settings":{place}}}"#
+            ))
+            .await?;
+        self.club
+            .run(r#"submit calendar.allow {"site_id":"alpha","is_on":true}"#)
+            .await?;
         for name in PEOPLE.iter().filter(|it| **it != "max") {
             let digest = hex::encode(dctrl_proto::sso::secret_digest(name));
             let feed = format!(r#"{{"site_id":"alpha","token_digest":"{digest}"}}"#);
-            self.club.run(&format!("--key keys/{name}.key submit calendar.set {feed}")).await?;
+            self.club
+                .run(&format!("--key keys/{name}.key submit calendar.set {feed}"))
+                .await?;
         }
-        let title = self.markers.iter().rfind(|it| it.action == "promise.edit" && it.field.1 == "title");
+        let title = self
+            .markers
+            .iter()
+            .rfind(|it| it.action == "promise.make" && it.field.1 == "title");
         let title = &title.context("no marker")?.text;
-        let has_task = |node| anyhow::Ok(search::contains(&search::feeds(self.club, node, "dora")?, title));
-        ensure!(has_task(CUSTODIAN)? && !has_task(super::OUTSIDER)?, "Dora's calendar");
+        let has_task = |node| {
+            anyhow::Ok(search::contains(
+                &search::feeds(self.club, node, "dora")?,
+                title,
+            ))
+        };
+        ensure!(
+            has_task(CUSTODIAN)? && !has_task(super::OUTSIDER)?,
+            "Dora's calendar"
+        );
         Ok(())
     }
 

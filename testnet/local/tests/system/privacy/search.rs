@@ -181,7 +181,10 @@ pub(super) fn pages(club: &Club, node: u16, reader: &str) -> Result<Vec<u8>> {
 /// The club's public status, and a reader's calendar if they have one.
 pub(super) fn feeds(club: &Club, node: u16, reader: &str) -> Result<Vec<u8>> {
     let mut all = Vec::new();
-    for path in ["spaceapi/alpha", &format!("calendars/{reader}/{reader}.ics")] {
+    for path in [
+        "spaceapi/alpha",
+        &format!("calendars/{reader}/{reader}.ics"),
+    ] {
         let url = format!("{}{path}", club.stage.pages_url(node));
         web::stream("GET", &url, &[], "")?.1.read_to_end(&mut all)?;
     }

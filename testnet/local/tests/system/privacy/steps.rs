@@ -5,9 +5,11 @@ use std::collections::BTreeSet;
 use anyhow::{Context, Result, ensure};
 use dctrl_auth::{Identity, invitation, sealed};
 use dctrl_proto::action::{ACTIONS, Payload};
+use dctrl_proto::calendar::Zone;
 use dctrl_proto::member_key::{invitation_proof_bytes, key_proof_bytes};
 use dctrl_proto::text::{PRIVATE_FIELDS, Privacy};
 use dctrl_proto::v1::{DataKeeper, PersonSet, PersonalDetails};
+use dctrl_testnet::now_ms;
 use prost::Message;
 use serde_json::json;
 
@@ -89,7 +91,7 @@ pub(super) async fn live_in_the_club(club: &mut Club, contract: &str) -> Result<
         .act(
             &dora,
             "promise.make",
-            json!({"list_id": list, "kind": "Chore", "fields": {"tags": [""], "due_on": "2099-01-01"}}),
+            json!({"list_id": list, "kind": "Chore", "fields": {"tags": [""]}}),
         )
         .await?;
     club.act(
@@ -99,6 +101,7 @@ pub(super) async fn live_in_the_club(club: &mut Club, contract: &str) -> Result<
     )
     .await?;
     let messages = club.run("--key keys/dora.key messages list alpha").await?;
+    let due_on = Zone::default().day(now_ms()).plus(7).to_string();
     let proof = hex::encode(phone.sign(&key_proof_bytes(&club.cluster, &"dora".into())));
     for (name, json) in [
         (
@@ -112,6 +115,10 @@ pub(super) async fn live_in_the_club(club: &mut Club, contract: &str) -> Result<
         (
             "key.add",
             json!({"key": {"key": hex::encode(phone.public_key())}, "proof": proof}),
+        ),
+        (
+            "promise.make",
+            json!({"list_id": list, "kind": "Pledge", "fields": {"due_on": due_on}}),
         ),
         ("tab.transfer", json!({"to_member_id": "rita", "sats": 700})),
         (
