@@ -8,12 +8,13 @@ struct Parts {
     cluster: [u8; 32],
     expires_at_ms: u64,
     key: PhoneKey,
-    is_for: Identity,
+    is_for: [u8; 32],
     spoil: fn(&mut PhoneRequest),
 }
 
 fn request(change: impl FnOnce(&mut Parts)) -> Option<Request> {
-    let [phone, door] = [1, 2].map(|seed| move || Identity::from_seed(&[seed; 32]));
+    let phone = || Identity::from_seed(&[1; 32]);
+    let door = Identity::from_seed(&[2; 32]);
     let mut it = Parts {
         signer: phone(),
         cluster: CLUSTER,
@@ -23,7 +24,7 @@ fn request(change: impl FnOnce(&mut Parts)) -> Option<Request> {
             starts: true,
             ..PhoneKey::default()
         },
-        is_for: door(),
+        is_for: door.curve_public(),
         spoil: |_| {},
     };
     change(&mut it);
@@ -44,8 +45,8 @@ fn request(change: impl FnOnce(&mut Parts)) -> Option<Request> {
         pass: pass.encode_to_vec(),
     };
     (it.spoil)(&mut request);
-    let sealed = padded_box::seal(&it.is_for.curve_public(), &request).unwrap();
-    Request::open(&sealed, &door(), &CLUSTER, NOW_MS)
+    let sealed = padded_box::seal(&it.is_for, &request).unwrap();
+    Request::open(&sealed, &door, &CLUSTER, NOW_MS)
 }
 
 #[test]
@@ -60,7 +61,7 @@ fn a_node_cannot_make_up_a_request_or_use_one_that_was_meant_otherwise() {
         |it| it.expires_at_ms = NOW_MS + EXPIRY_AHEAD_MS_MAX,
         |it| it.key.expires_at_ms = NOW_MS,
         |it| (it.key.starts, it.key.stops) = (false, true),
-        |it| it.is_for = Identity::from_seed(&[9; 32]),
+        |it| it.is_for = it.signer.curve_public(),
     ];
     for (number, change) in changes.into_iter().enumerate() {
         assert_eq!(request(change), None, "{number}");

@@ -20,7 +20,7 @@ pub use crate::club::contracts::query::*;
 pub use crate::club::directory::{DirectoryEntry, directory, members_changed};
 pub use crate::club::doors::access_log::{ENTRIES_MAX, access_log, fob_readers_at};
 pub use crate::club::doors::sealed_log::{
-    encrypts, is_still_shown, log_batches, log_key, loggers_of_clubs, next_log_keys, settle_entries,
+    encrypts, is_still_shown, log_batches, log_key, loggers_of_clubs, next_log_keys, settle_entry,
 };
 pub use crate::club::doors::shown::{
     note_door_entries, restore_batches, shown_entries, shown_sessions,

@@ -23,9 +23,6 @@ impl Decryptor<'_> {
         let mut entries = held.1.as_ref()?.open_log(&batch.machine_id, log)?;
         for it in &mut entries.passages {
             it.machine_id.clone_from(&batch.machine_id);
-            it.time_ms = it
-                .time_ms
-                .min(batch.time_ms.saturating_add(CLOCK_AHEAD_MS_MAX));
         }
         Some((held.0.owner().site_id, entries))
     }
@@ -39,28 +36,36 @@ impl Decryptor<'_> {
         if let Some(it) = door.and_then(|it| query::log_key(state, &it.site)) {
             self.key(&it.key_id);
         }
-        let readable = |site_id: &SiteId, club_id: Option<&SiteId>, mut entries: Vec<Passage>| {
-            if !entries.is_empty() {
-                query::settle_entries(state, site_id, now_ms, &mut entries);
-                if !self.viewer.reads_log(state, site_id, club_id) {
-                    entries.retain(|it| self.viewer.has_made(state, site_id, &it.member_id));
-                }
-            }
-            entries
-        };
+        // Each is known by the time that its door has given it, even if that cannot be true.
+        let readable =
+            |site_id: &SiteId, club_id: Option<&SiteId>, entries: Vec<Passage>, heard_ms: u64| {
+                let reads_all =
+                    !entries.is_empty() && self.viewer.reads_log(state, site_id, club_id);
+                let settled = |mut it: Passage| {
+                    let id = (it.time_ms, it.machine_id.clone());
+                    it.time_ms = it.time_ms.min(heard_ms + CLOCK_AHEAD_MS_MAX);
+                    let is_shown = query::settle_entry(state, site_id, now_ms, &mut it)
+                        && (reads_all || self.viewer.has_made(state, site_id, &it.member_id));
+                    is_shown.then_some((id, it))
+                };
+                Vec::from_iter(entries.into_iter().filter_map(settled))
+            };
         let shown = query::shown_entries(state, machine_id).into_iter();
-        let shown = shown.flat_map(|(site_id, it)| readable(&site_id, None, vec![it]));
+        let shown = shown.flat_map(|(site_id, it)| readable(&site_id, None, vec![it], now_ms));
         let stored = query::log_batches(state, machine_id)
             .into_iter()
             .flat_map(|batch| {
                 let (club_id, entries) = self.opened(&batch).unwrap_or_default();
-                readable(&batch.site_id, Some(&club_id), entries.passages)
-                    .into_iter()
-                    .rev()
+                let some = readable(
+                    &batch.site_id,
+                    Some(&club_id),
+                    entries.passages,
+                    batch.time_ms,
+                );
+                some.into_iter().rev()
             });
         // An entry is in memory and in its batch for a while, and a door may report a batch twice.
-        let all = stored.take(enough).chain(shown);
-        let all = BTreeMap::from_iter(all.map(|it| ((it.time_ms, it.machine_id.clone()), it)));
+        let all = BTreeMap::from_iter(stored.take(enough).chain(shown));
         all.into_values().collect()
     }
 

@@ -59,6 +59,7 @@ fn name(event: &Event) -> Option<String> {
         | Event::Allowance(_)
         | Event::ToolList(_)
         | Event::ToolOrder(_)
+        | Event::Request(_)
         | Event::Sale(_)
         | Event::Change(_)
         | Event::Block(_)

@@ -21,8 +21,7 @@ fn with_tab() -> Federation {
 fn every_action_that_somebody_waits_for_is_refused_once_they_may_have_left() {
     let urgent = Vec::from_iter(ACTIONS.iter().filter(|it| it.is_urgent()));
     let names = Vec::from_iter(urgent.iter().map(|it| it.name)).join(" ");
-    let moving =
-        "door.knock door.open door.unlock fob.pay tool.start tool.test vend.call vend.quote";
+    let moving = "door.knock door.open door.unlock fob.pay machine.relay tool.start tool.test vend.call vend.quote";
     assert_eq!(names, moving);
     for action in urgent {
         let is_machines = ["door.knock", "fob.pay"].contains(&action.name);

@@ -211,12 +211,8 @@ async fn a_latching_circuit_gets_one_pulse_to_start_and_none_while_it_works_or_a
     follows(&[17, 27, 17]).await?;
     say(&sensors, "busy 1")?;
     let running = async || {
-        anyhow::Ok(
-            sessions(&stage, "shop")
-                .await?
-                .iter()
-                .any(|it| it.ended_ms == 0),
-        )
+        let all = sessions(&stage, "shop").await?;
+        anyhow::Ok(all.iter().any(|it| it.ended_ms == 0))
     };
     until(STEP_LIMIT, "the session", async || {
         Ok(running().await?.then_some(()))

@@ -169,6 +169,16 @@ async fn found_club() -> Result<(Club, [dctrl_testnet::socket::Listeners; 2])> {
     Ok((club, listeners))
 }
 
+/// Those of the markers that are meant and are there.
+fn found(all: &[u8], markers: &[Marker], is_meant: fn(&Marker) -> bool) -> Vec<String> {
+    let meant = markers
+        .iter()
+        .filter(|one| is_meant(one) && search::contains(all, &one.text));
+    meant
+        .map(|one| format!("{} {:?}", one.action, one.field))
+        .collect()
+}
+
 #[tokio::test]
 #[ignore = "starts processes; run by cargo xtask test"]
 async fn each_text_is_found_by_exactly_those_readers_whom_the_manual_names() -> Result<()> {
@@ -190,14 +200,6 @@ async fn each_text_is_found_by_exactly_those_readers_whom_the_manual_names() -> 
     steps::apply_as_a_stranger(&mut club).await?;
     steps::require_all_marked(&club)?;
     steps::try_all_examples(&mut club).await?;
-    let found = |all: &[u8], markers: &[Marker], is_meant: fn(&Marker) -> bool| -> Vec<String> {
-        let meant = markers
-            .iter()
-            .filter(|one| is_meant(one) && search::contains(all, &one.text));
-        meant
-            .map(|one| format!("{} {:?}", one.action, one.field))
-            .collect()
-    };
     let is_private = |one: &Marker| one.privacy != Privacy::Public;
 
     let places = [
@@ -211,10 +213,8 @@ async fn each_text_is_found_by_exactly_those_readers_whom_the_manual_names() -> 
         ("custodian's files", search::files(&club, CUSTODIAN)?),
     ];
     let metrics = club.outbox.metrics()?;
-    ensure!(
-        found(&metrics, &club.markers, is_private).is_empty(),
-        "in the metrics"
-    );
+    let leaked = found(&metrics, &club.markers, is_private);
+    ensure!(leaked.is_empty(), "in the metrics: {leaked:?}");
     for (place, all) in &places {
         let leaked = found(all, &club.markers, is_private);
         ensure!(leaked.is_empty(), "in the {place}: {leaked:?}");

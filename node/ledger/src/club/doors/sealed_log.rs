@@ -257,23 +257,21 @@ pub fn is_still_shown(
         && !erasure::has_reached(state, member_id, site_id, time_ms)
 }
 
-/// Prepares entries of one site for showing, and removes those that are no longer shown.
-/// One that no custodian has explained gets the member who has had its fob since before.
-pub fn settle_entries(
+/// Prepares an entry for showing, and returns whether it is still shown. One that no custodian has
+/// explained gets the member who has had its fob since before.
+pub fn settle_entry(
     state: &dyn StateRead,
     site_id: &SiteId,
     now_ms: u64,
-    all: &mut Vec<Passage>,
-) {
-    all.retain_mut(|it| {
+    it: &mut Passage,
+) -> bool {
+    if it.member_id.is_empty() && it.offline {
         let fob = fobs::find(state, &it.fob_id).ok();
         let fob = fob.filter(|fob| fob.added_ms <= it.time_ms);
-        if it.member_id.is_empty() && it.offline {
-            it.member_id = access_log::known_owner(state, site_id, fob.as_ref());
-            if fob.is_none() && it.verdict() == Verdict::NotListed {
-                it.set_verdict(Verdict::Unknown);
-            }
+        it.member_id = access_log::known_owner(state, site_id, fob.as_ref());
+        if fob.is_none() && it.verdict() == Verdict::NotListed {
+            it.set_verdict(Verdict::Unknown);
         }
-        is_still_shown(state, site_id, now_ms, (&it.member_id, it.time_ms))
-    });
+    }
+    is_still_shown(state, site_id, now_ms, (&it.member_id, it.time_ms))
 }

@@ -18,6 +18,8 @@ use crate::identity::{machine_records, texts};
 
 /// An agent repeats the sessions that are running three times in this time.
 const RUNNING_MS: u64 = 30_000;
+/// Only without a network does an agent's time run further ahead.
+const AHEAD_MS_MAX: u64 = 600_000;
 const SESSION_BYTES_MAX: usize = 512;
 
 #[derive(Default)]
@@ -61,7 +63,7 @@ fn explain(
             None => it.member_id = access_log::known_owner(state, &machine.site, fob.as_ref()),
         }
         let was_new = it.offline;
-        it.offline &= access_log::is_late(it, now_ms);
+        it.offline &= access_log::is_late(it, now_ms) || it.time_ms > now_ms + AHEAD_MS_MAX;
         let is_free =
             !it.fob_id.is_empty() && fob.is_none_or(|fob| fob.revoked && !fob.origin.is_empty());
         if is_free && was_new && !it.offline && it.verdict() != Verdict::Open {

@@ -13,6 +13,11 @@ fn ids(count: usize) -> impl Iterator<Item = String> {
 }
 
 impl Shop {
+    /// Without that of the operator, who maintains every tool.
+    fn passes(&self) -> usize {
+        self.rows("tool-pass/") - self.rows("tool-pass/hall/operator")
+    }
+
     fn does_all(&mut self, by: u8, name: &str, all: impl Iterator<Item = Value>) {
         let all = Vec::from_iter(all.map(|more| self.payload(name, more)));
         self.all.does_all(by, name, all.into_iter());
@@ -85,7 +90,7 @@ fn the_cost_of_a_pass_covers_the_trainings_of_many_tools() {
     }
     shop.does(OPERATOR, "training.withdraw", json!({"member_id": "bob"}));
     shop.all.catch_up();
-    assert_eq!(shop.rows("tool-pass/"), 0);
+    assert_eq!(shop.passes(), 0);
 }
 
 #[test]
@@ -165,25 +170,25 @@ fn the_passes_of_a_large_club_follow_its_changes_over_several_blocks() {
     shop.all
         .does_all(OPERATOR, "fob.add", ids(TRAINED).map(fob));
     shop.all.catch_up();
-    assert_eq!(shop.rows("tool-pass/"), 1);
+    assert_eq!(shop.passes(), 1);
 
     for (needs_training, passes) in [(false, TRAINED + 1), (true, 1)] {
         let tool = settings(json!({"needs_training": needs_training}), json!({}));
         shop.does_all(OPERATOR, "tool.set", once(tool));
         shop.work_off(&["tool-review-site/"]);
-        assert_eq!(shop.rows("tool-pass/"), passes);
+        assert_eq!(shop.passes(), passes);
     }
 
     let record = |id| json!({"member_id": id, "trained_on": "2026-01-01"});
     shop.does_all(OPERATOR, "training.record", ids(TRAINED).map(record));
     shop.all.catch_up();
-    assert_eq!(shop.rows("tool-pass/"), TRAINED + 1);
+    assert_eq!(shop.passes(), TRAINED + 1);
     // Only Bob's training is recent enough for one month.
     for (months, passes) in [(1, 1), (0, TRAINED + 1)] {
         let training = json!({"site_id": "hall", "name": "Laser", "months": months});
         shop.does_all(OPERATOR, "training.set", once(training));
         shop.work_off(&["training-review/"]);
-        assert_eq!(shop.rows("tool-pass/"), passes);
+        assert_eq!(shop.passes(), passes);
     }
 
     // With many tools, a pass costs more than the review that asks for it.
@@ -212,6 +217,6 @@ fn the_passes_of_a_large_club_follow_its_changes_over_several_blocks() {
     assert_eq!(applied.deferred.len(), 0);
     assert_eq!(applied.receipts.into_iter().find_map(|it| it.refusal), None);
     shop.work_off(&["tool-review-member/", "tool-review-pass/"]);
-    assert_eq!(shop.rows("tool-pass/"), 1);
+    assert_eq!(shop.passes(), 1);
     audit::full(&shop.all.state).unwrap();
 }

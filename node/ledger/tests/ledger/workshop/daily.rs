@@ -116,6 +116,8 @@ fn a_start_and_a_stop_are_relayed_and_erasure_hides_the_sessions_before_it() {
     assert!(shop.list().users.iter().any(|it| it.phones == digest));
 
     let used_ms = shop.all.now_ms;
+    let end = json!({"member_id": "bob", "ban": true});
+    shop.all.does(OPERATOR, "membership.end", end);
     shop.all
         .does(BOB, "person.erase", json!({"member_id": "bob"}));
     shop.all.wait(1_000);
