@@ -1,4 +1,5 @@
-//! Holds a door's entries and a workshop's sessions until their batch is due, so that the ledger does not show when anybody came.
+//! Holds a door's entries and a workshop's sessions until their batch is due, so that the ledger
+//! does not show when anybody came.
 //!
 //! Meanwhile it shows them to the club's data custodians, so that staff see them at once.
 

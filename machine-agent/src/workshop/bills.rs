@@ -88,6 +88,19 @@ impl Bills {
 }
 
 impl Bill {
+    fn add_cost(&mut self, list: &ToolList, payer: &Payer, session: &Session, cost: u64) {
+        let (member_id, mut fob_id) = (&payer.user.member_id, String::new());
+        if session.is_offline && !is_confirmed(list, &session.fob_id, session.started_ms) {
+            fob_id = hex::encode(&session.fob_id);
+            self.offline_ms = self.offline_ms.max(session.started_ms);
+        }
+        let own = self.costs.entry(member_id.clone()).or_default();
+        *own.entry(fob_id).or_default() += cost;
+        if payer.is_limited {
+            *self.limited.entry(member_id.clone()).or_default() += cost;
+        }
+    }
+
     /// In the order of the ids, which says nothing about who came first.
     fn reports(self) -> impl Iterator<Item = WorkshopReport> {
         let blank = WorkshopReport::default;
@@ -235,24 +248,7 @@ impl Workshop {
                 ..Bill::default()
             });
             if cost > 0 {
-                let is_in_doubt = session.is_offline
-                    && !is_confirmed(&self.list, &session.fob_id, session.started_ms);
-                let fob_id = hex::encode(if is_in_doubt {
-                    &session.fob_id[..]
-                } else {
-                    &[]
-                });
-                bill.offline_ms = bill
-                    .offline_ms
-                    .max(session.started_ms * u64::from(is_in_doubt));
-                *bill
-                    .costs
-                    .entry(member_id.clone())
-                    .or_default()
-                    .entry(fob_id)
-                    .or_default() += cost;
-                *bill.limited.entry(member_id.clone()).or_default() +=
-                    cost * u64::from(payer.is_limited);
+                bill.add_cost(&self.list, payer, session, cost);
             }
             let totals = bill.totals.entry(tool.id.clone()).or_default();
             totals.sessions += 1;

@@ -1,8 +1,8 @@
 //! A club's workshop: its tools, who is trained for them, who has booked them, and what they cost.
 //!
 //! An agent decides about every fob from a certified list ([`lists`]), and reports sessions
-//! afterwards ([`sessions`]), or only their sums if it encrypts them ([`daily`]). Nothing here switches a tool off: the ledger can only refuse the next
-//! start, or pass on a user's wish to stop.
+//! afterwards ([`sessions`]), or only their sums if it encrypts them ([`daily`]). Nothing here switches
+//! a tool off: the ledger can only refuse the next start, or pass on a user's wish to stop.
 
 mod actions {
     pub(super) mod bookings;

@@ -15,7 +15,7 @@ fn ids(count: usize) -> impl Iterator<Item = String> {
 impl Shop {
     /// Without that of the operator, who maintains every tool.
     fn passes(&self) -> usize {
-        self.rows("tool-pass/") - self.rows("tool-pass/hall/operator")
+        self.rows("tool-pass/") - self.rows("tool-pass/hall/olga")
     }
 
     fn does_all(&mut self, by: u8, name: &str, all: impl Iterator<Item = Value>) {

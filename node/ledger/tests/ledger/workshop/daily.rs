@@ -116,17 +116,17 @@ fn a_start_and_a_stop_are_relayed_and_erasure_hides_the_sessions_before_it() {
     assert!(shop.list().users.iter().any(|it| it.phones == digest));
 
     let used_ms = shop.all.now_ms;
-    let end = json!({"member_id": "bob", "ban": true});
-    shop.all.does(OPERATOR, "membership.end", end);
+    shop.add_alice();
+    grant(&mut shop.all, OPERATOR, "hall", "alice", &["guest"]);
     shop.all
-        .does(BOB, "person.erase", json!({"member_id": "bob"}));
+        .does(ALICE, "person.erase", json!({"member_id": "alice"}));
     shop.all.wait(1_000);
     let is_shown = |time_ms| {
         query::is_still_shown(
             &shop.all.state,
             &"hall".into(),
             shop.all.now_ms,
-            (&"bob".into(), time_ms),
+            (&"alice".into(), time_ms),
         )
     };
     assert_eq!([used_ms, shop.all.now_ms].map(is_shown), [false, true]);

@@ -57,8 +57,6 @@ pub(super) async fn go(
     )
     .await?;
     run(federation, &["machines set front --enabled false"]).await?;
-    front
-        .refuses(screen, BOBS_FOB, "switched off")
-        .await
-        .map(drop)
+    front.refuses(screen, BOBS_FOB, "does not open").await?;
+    prints(federation, "doors log front", "switched off").await
 }
