@@ -172,7 +172,7 @@ fn the_passes_of_a_large_club_follow_its_changes_over_several_blocks() {
     shop.all.catch_up();
     assert_eq!(shop.passes(), 1);
 
-    for (needs_training, passes) in [(false, TRAINED + 1), (true, 1)] {
+    for (needs_training, passes) in [(false, MEMBERS + 1), (true, 1)] {
         let tool = settings(json!({"needs_training": needs_training}), json!({}));
         shop.does_all(OPERATOR, "tool.set", once(tool));
         shop.work_off(&["tool-review-site/"]);
@@ -217,6 +217,6 @@ fn the_passes_of_a_large_club_follow_its_changes_over_several_blocks() {
     assert_eq!(applied.deferred.len(), 0);
     assert_eq!(applied.receipts.into_iter().find_map(|it| it.refusal), None);
     shop.work_off(&["tool-review-member/", "tool-review-pass/"]);
-    assert_eq!(shop.passes(), 1);
+    assert_eq!(shop.passes(), 2, "those of the two new operators");
     audit::full(&shop.all.state).unwrap();
 }
