@@ -50,7 +50,7 @@ workshop-plan-includes =
     }
 workshop-your-balance = Dein Guthaben: { $amount }
 workshop-debt-blocks = Solange du dem Verein mehr schuldest, als er erlaubt, kannst du dieses Werkzeug weder buchen noch einschalten.
-workshop-balance-is-empty = Wenn eine Nutzung dein Guthaben überzieht, musst du es vor der nächsten aufladen.
+workshop-balance-is-empty = Wenn eine Nutzung dein Guthaben überzieht, musst du es aufladen, bevor du an einem anderen Tag ein kostenpflichtiges Werkzeug nutzt.
 workshop-hold-fob = Halte deinen Transponder an das Lesegerät, um das Werkzeug einzuschalten, und noch einmal, wenn du fertig bist.
 workshop-switch-on = Einschalten
 workshop-is-starting = Es wird eingeschaltet. Wenn nichts passiert, prüfe, ob seine Steckdose Strom hat. Solange es aus ist, zahlst du nichts.

@@ -50,7 +50,7 @@ workshop-plan-includes =
     }
 workshop-your-balance = Your balance: { $amount }
 workshop-debt-blocks = While you owe the club more than it allows, you cannot book or start this tool.
-workshop-balance-is-empty = If a session overdraws your balance, you must top it up before you start another.
+workshop-balance-is-empty = If a session overdraws your balance, you must top it up before you use a paid tool on another day.
 workshop-hold-fob = Hold your fob to the tool's reader to switch it on, and again when you are done.
 workshop-switch-on = Switch it on
 workshop-is-starting = It is being switched on. If nothing happens, check that its plug has power. You pay nothing until it is on.
