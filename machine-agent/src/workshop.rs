@@ -292,6 +292,7 @@ impl Workshop {
                     let session = Session {
                         id: order.session_id,
                         fobs: order.fobs,
+                        member_id: order.member_id,
                         is_repair,
                         ..Session::default()
                     };
@@ -407,7 +408,10 @@ impl Workshop {
                 }
                 controller::Effect::Ended(it) if it.was_on => {
                     let at_ms = time.federation_ms.unwrap_or(it.started_ms + it.used_ms);
-                    let report = report(ToolEvent::Ended, tool_id, &it);
+                    let report = ToolReport {
+                        other_free_minutes: self.other_free_minutes(tool_id, &it),
+                        ..report(ToolEvent::Ended, tool_id, &it)
+                    };
                     self.saved.ended.push_back((at_ms, report.clone()));
                     self.saved
                         .ended

@@ -77,6 +77,7 @@ pub mod topic;
 pub mod wallet;
 pub mod webhook;
 pub mod workshop;
+pub mod workshop_sums;
 
 /// Generated messages of package `dctrl.v1`, and the types of their ids and amounts.
 #[allow(

@@ -1,15 +1,16 @@
 //! Works out what sessions cost, and reports only each day's sums, so that the ledger does not show
 //! when anybody used a tool.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, VecDeque};
 
 use dctrl_proto::calendar::{Day, Zone};
 use dctrl_proto::door::is_listed;
 use dctrl_proto::v1::{
-    ListedTool, ListedUser, MemberId, SiteId, ToolCharge, ToolList, ToolSession, ToolTotals,
-    ToolUse, ToolUser, WorkshopReport,
+    BillShare, ListedTool, ListedUser, MemberId, SiteId, ToolList, ToolSession, ToolUse,
+    WorkshopReport,
 };
 use dctrl_proto::workshop::Permit;
+use dctrl_proto::workshop_sums::Sums;
 use ring::digest::{SHA256, digest};
 use serde::{Deserialize, Serialize};
 
@@ -36,14 +37,11 @@ struct Bill {
     id: String,
     site_id: SiteId,
     day: String,
-    /// By member, and by [`ToolCharge::offline_fob_id`] in hexadecimal.
-    costs: BTreeMap<MemberId, BTreeMap<String, u64>>,
-    /// When the last session began that is under a fob's id there.
+    sums: Sums,
+    /// When the last session began whose cost may be waived.
     offline_ms: u64,
     /// What each member's keys with limits have cost.
     limited: BTreeMap<MemberId, u64>,
-    totals: BTreeMap<String, ToolTotals>,
-    users: BTreeSet<(String, MemberId)>,
 }
 
 #[derive(Debug, Default, Serialize, Deserialize)]
@@ -84,57 +82,6 @@ impl Bills {
             self.free_minutes.pop_first();
         }
         taken
-    }
-}
-
-impl Bill {
-    fn add_cost(&mut self, list: &ToolList, payer: &Payer, session: &Session, cost: u64) {
-        let (member_id, mut fob_id) = (&payer.user.member_id, String::new());
-        if session.is_offline && !is_confirmed(list, &session.fob_id, session.started_ms) {
-            fob_id = hex::encode(&session.fob_id);
-            self.offline_ms = self.offline_ms.max(session.started_ms);
-        }
-        let own = self.costs.entry(member_id.clone()).or_default();
-        *own.entry(fob_id).or_default() += cost;
-        if payer.is_limited {
-            *self.limited.entry(member_id.clone()).or_default() += cost;
-        }
-    }
-
-    /// In the order of the ids, which says nothing about who came first.
-    fn reports(self) -> impl Iterator<Item = WorkshopReport> {
-        let blank = WorkshopReport::default;
-        let charges = self.costs.into_iter().flat_map(move |(member_id, own)| {
-            own.into_iter().map(move |(fob_id, amount)| WorkshopReport {
-                charge: Some(ToolCharge {
-                    member_id: member_id.clone(),
-                    amount,
-                    offline_fob_id: hex::decode(fob_id).unwrap_or_default(),
-                }),
-                ..blank()
-            })
-        });
-        let totals = self
-            .totals
-            .into_iter()
-            .map(move |(tool_id, it)| WorkshopReport {
-                totals: Some(ToolTotals { tool_id, ..it }),
-                ..blank()
-            });
-        let users = self
-            .users
-            .into_iter()
-            .map(move |(tool_id, member_id)| WorkshopReport {
-                user: Some(ToolUser { tool_id, member_id }),
-                ..blank()
-            });
-        let all = charges.chain(totals).chain(users).enumerate();
-        all.map(move |(number, it)| WorkshopReport {
-            id: format!("{}-{number}", self.id),
-            site_id: self.site_id.clone(),
-            day: self.day.clone(),
-            ..it
-        })
     }
 }
 
@@ -211,6 +158,14 @@ impl Workshop {
         sessions.filter_map(entry).collect()
     }
 
+    /// The free minutes that the member of a session in clear has used up in encrypted ones.
+    pub(super) fn other_free_minutes(&self, tool_id: &str, session: &Session) -> u32 {
+        let month = self.day(session.started_ms).month();
+        let of_month = self.saved.bills.free_minutes.get(&month);
+        let used = of_month.and_then(|it| it.get(&format!("{tool_id}/{}", session.member_id)));
+        used.copied().unwrap_or(0)
+    }
+
     /// Adds a session that has ended to the day's sums, and to the access log. The controller saves next.
     pub(super) fn bill(&mut self, time: Time, tool_id: &str, session: &Session) {
         // What happened at one club is neither told to the next, nor charged there.
@@ -234,55 +189,61 @@ impl Workshop {
         );
         let seconds = u32::try_from(session.used_ms / 1_000).unwrap_or(u32::MAX);
         let mut used = ToolUse::measured(&tool.name, seconds, session.milliwatt_hours / 1_000);
-        let (member_id, mut cost) = (&payer.user.member_id, 0);
-        if !used.is_mistake(seconds) {
-            if !session.is_repair {
-                let former = Some(payer.tool.prices.unwrap_or_default());
-                let free = |minutes| bills.take_free(tool, &payer.user, month, minutes);
-                cost = used.charge(tool.prices.unwrap_or_default(), former, free);
-            }
+        let (is_mistake, mut cost) = (used.is_mistake(seconds), 0);
+        if !is_mistake && !session.is_repair {
+            let former = Some(payer.tool.prices.unwrap_or_default());
+            let free = |minutes| bills.take_free(tool, &payer.user, month, minutes);
+            cost = used.charge(tool.prices.unwrap_or_default(), former, free);
+        }
+        let mut entry = ToolSession {
+            ended_ms: ended_ms.max(session.started_ms),
+            used: Some(used),
+            cost,
+            currency: self.list.currency.clone(),
+            ..payer.entry(session)
+        };
+        if !is_mistake {
             let bill = bills.open.get_or_insert_with(|| Bill {
                 id: hex::encode(&digest(&SHA256, session.id.as_bytes()).as_ref()[..8]),
                 site_id: payer.site_id.clone(),
                 day: day.to_string(),
                 ..Bill::default()
             });
-            if cost > 0 {
-                bill.add_cost(&self.list, payer, session, cost);
+            let may_be_waived = session.is_offline
+                && !is_confirmed(&self.list, &session.fob_id, session.started_ms);
+            if may_be_waived {
+                bill.offline_ms = bill.offline_ms.max(session.started_ms);
             }
-            let totals = bill.totals.entry(tool.id.clone()).or_default();
-            totals.sessions += 1;
-            totals.visitor_sessions += u32::from(payer.user.is_visitor);
-            totals.minutes = totals.minutes.saturating_add(used.minutes);
-            totals.seconds = totals.seconds.saturating_add(seconds);
-            totals.watt_hours += used.watt_hours;
-            totals.income += cost;
-            bill.users.extend(
-                tool.counts_use
-                    .then(|| (tool.id.clone(), member_id.clone())),
-            );
+            if payer.is_limited && cost > 0 {
+                *bill.limited.entry(entry.member_id.clone()).or_default() += cost;
+            }
+            entry.share = Some(BillShare {
+                bill_id: bill.id.clone(),
+                site_id: bill.site_id.clone(),
+                day: bill.day.clone(),
+                seconds,
+                is_visitor: payer.user.is_visitor,
+                counts_use: tool.counts_use,
+                may_be_waived,
+            });
+            entry.add_to(&mut bill.sums, Some(&session.fob_id));
         }
-        self.out.push(Effect::Log(ToolSession {
-            ended_ms: ended_ms.max(session.started_ms),
-            used: Some(used),
-            cost,
-            currency: self.list.currency.clone(),
-            ..payer.entry(session)
-        }));
+        self.out.push(Effect::Log(entry));
     }
 
     /// Takes a new list. What it confirms is no longer waived if that fob is blocked later.
     pub(super) fn set_list(&mut self, list: ToolList) {
         if let Some(bill) = &mut self.saved.bills.open {
-            for own in bill.costs.values_mut() {
-                let is_sure = |id: &String, _: &mut u64| {
-                    is_confirmed(&list, &hex::decode(id).unwrap_or_default(), bill.offline_ms)
-                };
-                let sum: u64 = own.extract_if(.., is_sure).map(|(_, cost)| cost).sum();
-                if sum > 0 {
-                    *own.entry(String::new()).or_default() += sum;
-                    self.out.push(Effect::Save);
-                }
+            let is_sure = |_: &String, it: &mut WorkshopReport| {
+                let fob_id = it.charge.as_ref().map(|it| &it.offline_fob_id);
+                fob_id.is_some_and(|id| !id.is_empty() && is_confirmed(&list, id, bill.offline_ms))
+            };
+            for (_, mut it) in Vec::from_iter(bill.sums.extract_if(.., is_sure)) {
+                it.charge
+                    .iter_mut()
+                    .for_each(|it| it.offline_fob_id.clear());
+                it.add_to(&mut bill.sums, &bill.id);
+                self.out.push(Effect::Save);
             }
         }
         self.list = list;
@@ -298,7 +259,12 @@ impl Workshop {
             return;
         }
         let bills = &mut self.saved.bills;
-        for report in bills.open.take().into_iter().flat_map(Bill::reports) {
+        for report in bills
+            .open
+            .take()
+            .into_iter()
+            .flat_map(|it| it.sums.into_values())
+        {
             bills.reported.push_back(report.clone());
             self.out.push(Effect::Tell(report));
         }

@@ -7,7 +7,7 @@ mod meter;
 #[cfg(test)]
 mod tests;
 
-use dctrl_proto::v1::ToolWiring;
+use dctrl_proto::v1::{MemberId, ToolWiring};
 use dctrl_proto::workshop::MINUTE_MS;
 use serde::{Deserialize, Serialize};
 
@@ -40,6 +40,8 @@ pub struct Session {
     pub fobs: Vec<u8>,
     /// Missing if it is reported in clear, for the ledger to bill.
     pub(super) payer: Option<Payer>,
+    /// Whom the ledger has named in its order to start it.
+    pub member_id: MemberId,
     /// Its user can record the tool's training.
     pub is_trainer: bool,
     /// The tool was locked.

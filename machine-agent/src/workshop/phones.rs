@@ -26,8 +26,9 @@ impl Workshop {
         match &request.wish {
             Wish::Start(asked, id) => {
                 let (tool_id, key) = (&asked.tool_id, &request.key);
-                let may_pay =
-                    key.pays && !(key.is_limited && self.spent_ids().contains(&request.member_id));
+                let may_pay = key.pays
+                    && time.federation_ms >= Some(key.frozen_until_ms)
+                    && !(key.is_limited && self.spent_ids().contains(&request.member_id));
                 let tool = self
                     .list
                     .tool(tool_id)

@@ -142,6 +142,7 @@ impl Rig {
             session_id: session_id.into(),
             fobs: vec![1; 8],
             expires_at_ms: 0,
+            ..ToolOrder::default()
         }));
     }
 

@@ -96,6 +96,7 @@ static SINCE_VERSION_4: &[&Feature] = &[
     &identity::texts::log_keys::FEATURE,
     &club::doors::sealed_log::FEATURE,
     &club::phones::FEATURE,
+    &club::workshop::settling::FEATURE,
 ];
 
 static IN_EVERY_VERSION: &[&Feature] = &[

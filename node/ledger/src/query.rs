@@ -36,6 +36,7 @@ pub use crate::club::space::public_space;
 pub use crate::club::treasury::newest::newest_book_lines;
 pub use crate::club::treasury::query::{books as club_books, donations};
 pub use crate::club::workshop::query::*;
+pub use crate::club::workshop::settling::{SETTLING_MS, unsettled};
 pub use crate::community::calendars::{Calendar, calendar};
 pub use crate::community::equipment::query::*;
 pub use crate::community::messages::query::*;

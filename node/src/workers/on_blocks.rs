@@ -26,6 +26,7 @@ use dctrl_workers::{
     partners,
     sso::LogoutWorker,
     webhook::WebhookSender,
+    workshop_sums::WorkshopSumWorker,
 };
 use tokio::sync::watch;
 
@@ -108,6 +109,7 @@ impl Starter<'_> {
                 ClubRecordWorker::new(self.client(), vault()),
             )?,
             self.start("log-keys", LogKeyWorker::new(self.client()))?,
+            self.start("workshop-sums", WorkshopSumWorker::new(self.client()))?,
         ];
         if let Some(mail) = started.mail.clone() {
             let links = Links {

@@ -77,6 +77,7 @@ fn sealed(state: &dyn StateRead, shown: Shown) -> Vec<LogBatch> {
             site_id: site_id.clone(),
             time_ms: now_ms(),
             log: Some(log),
+            is_unbillable: false,
         }));
     }
     all

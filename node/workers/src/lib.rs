@@ -25,6 +25,7 @@ pub mod readiness;
 pub mod sso;
 pub mod upgrade;
 pub mod webhook;
+pub mod workshop_sums;
 
 mod crash;
 pub mod secrets;

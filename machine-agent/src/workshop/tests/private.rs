@@ -1,6 +1,7 @@
 //! The same laser in a club with a data custodian. It costs 1 a minute.
 
 use dctrl_proto::v1::{FreeHours, FreeMinutes, PhoneKey, ToolPrices, ToolStart, ToolStop};
+use dctrl_proto::workshop_sums::Sums;
 
 use super::*;
 use crate::access_log::Log;
@@ -196,6 +197,10 @@ fn a_day_is_charged_at_the_lower_price_less_free_hours_before_the_clubs_midnight
     let told = std::mem::take(&mut rig.told);
     let fobs = [0, 1].map(|at| told[at].1.charge.clone().unwrap().offline_fob_id);
     assert_eq!(fobs, [vec![], vec![2; 32]]);
+    // From the log, a custodian arrives at the same sums, but for what may be waived.
+    let mut sums = Sums::new();
+    rig.logged.iter().for_each(|it| it.add_to(&mut sums, None));
+    assert_eq!(Vec::from_iter(sums.values()), [&told[0].1, &told[2].1]);
     rig.feed(Input::Reset);
     assert_eq!((told[0].1.day.as_str(), &rig.told), ("1970-01-01", &told));
 }
@@ -206,6 +211,7 @@ fn a_phone_starts_what_its_key_may_pay_for_and_ends_only_its_own_session() {
     let mut rig = rig(|_| {});
     assert!(!rig.phone(3, start(), |_| {}));
     assert!(!rig.phone(1, start(), |key| key.pays = false));
+    assert!(!rig.phone(1, start(), |key| key.frozen_until_ms = DAY));
     assert!(rig.phone(1, start(), |key| key.is_limited = true));
     rig.work(1, 5);
     assert!(!rig.phone(1, start(), |key| key.is_limited = true));
@@ -285,4 +291,26 @@ fn a_booking_is_reported_as_kept_at_a_fixed_time_if_its_owner_has_come() {
         assert_eq!(kept_ms(Some(minute * MINUTE)), [(29 * MINUTE, 10 * MINUTE)]);
     }
     assert_eq!([kept_ms(None), kept_ms(Some(MINUTE))], [[], []]);
+}
+
+#[test]
+fn a_session_that_the_ledger_bills_says_how_many_free_minutes_are_gone() {
+    let mut rig = rig(|list| {
+        list.tools[0].free_hours = vec![FreeHours {
+            plan_id: String::new(),
+            hours: 1,
+        }];
+    });
+    rig.session(1, 3);
+    rig.feed(Input::Order(ToolOrder {
+        tool_id: "laser".into(),
+        command: ToolCommand::Start.into(),
+        session_id: "s1".into(),
+        member_id: "member-1".into(),
+        ..ToolOrder::default()
+    }));
+    rig.wait(20);
+    rig.order(ToolCommand::Stop, "s1");
+    rig.wait(40);
+    assert_eq!(rig.reports.last().unwrap().other_free_minutes, 3);
 }

@@ -9,6 +9,7 @@ use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
     BusBody, DoorEntries, Fob, LogBatch, MachineId, MemberId, Passage, SiteId, Tool, ToolSession,
 };
+use dctrl_proto::workshop_sums::Sums;
 
 use super::Decryptor;
 
@@ -83,7 +84,10 @@ impl Decryptor<'_> {
                 && (self.viewer.reads_log(state, &it.site_id, club_id)
                     || self.viewer.has_made(state, &it.site_id, &it.member_id))
             {
-                all.insert((it.tool_id.clone(), it.id.clone()), it);
+                all.insert(
+                    (it.tool_id.clone(), it.id.clone()),
+                    ToolSession { share: None, ..it },
+                );
             }
         };
         for (_, it) in query::shown_sessions(state, now_ms, machine_id) {
@@ -108,6 +112,26 @@ impl Decryptor<'_> {
         let mut all = Vec::from_iter(all.into_values());
         all.sort_by_key(|it| Reverse(it.started_ms));
         all
+    }
+
+    /// The sums of the last days, as far as this node knows an agent's sessions at a site. They are for no reader.
+    #[must_use]
+    pub fn workshop_sums(&self, machine_id: &MachineId, site_id: &SiteId) -> Sums {
+        let (state, now_ms) = (self.state, now_ms());
+        let shown = query::shown_sessions(state, now_ms, Some(machine_id)).into_iter();
+        let shown = shown.map(|(_, it)| it).filter(|it| it.site_id == *site_id);
+        let mut batches = query::log_batches(state, Some(machine_id));
+        batches.retain(|it| {
+            it.site_id == *site_id && !it.is_unbillable && now_ms < it.time_ms + query::SETTLING_MS
+        });
+        let stored = batches.iter().filter_map(|it| self.opened(it));
+        let all = stored.flat_map(|(_, it)| it.sessions).chain(shown);
+        let all = all.filter(|it| it.share.iter().any(|it| it.site_id == *site_id));
+        let mut sums = Sums::new();
+        for it in BTreeMap::from_iter(all.map(|it| (it.id.clone(), it))).values() {
+            it.add_to(&mut sums, None);
+        }
+        sums
     }
 
     /// One member's, as records.

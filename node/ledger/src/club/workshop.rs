@@ -23,6 +23,7 @@ mod personal;
 pub(crate) mod query;
 mod records;
 mod sessions;
+pub(crate) mod settling;
 mod trainings;
 
 use std::collections::BTreeSet;

@@ -241,7 +241,8 @@ fn a_standby_signs_nothing_that_counts_as_a_vote() {
          dues.billed file.encrypt keeper.announce key.issue machine.relay mail.choose \
         mail.report mail.take membership.request node.leave node.ready node.renew passkey.sign_in \
         person.share person.split refund.request refund.withdraw secrets.share server_key.set sso.confirm sso.end \
-        sso.issue text.encrypt text_key.add text_key.share token.revoke vend.call vend.cancel vend.quote";
+        sso.issue text.encrypt text_key.add text_key.share token.revoke vend.call vend.cancel vend.quote \
+        workshop.settle";
     assert_eq!(allowed.join(" "), expected);
 }
 

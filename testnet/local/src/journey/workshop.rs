@@ -9,6 +9,7 @@ use std::{fs, path::PathBuf};
 use anyhow::{Context, Result, ensure};
 use dctrl_client::subscriber::sealed;
 use dctrl_proto::calendar::Zone;
+use dctrl_proto::v1::{BillShare, ToolSession};
 use serde_json::{Value, json};
 
 use super::{
@@ -114,7 +115,55 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     alice.sees_charge("1.50").await?;
 
     story.step("The board reads the report");
-    conclude(federation, &board, &shop).await
+    let result = conclude(federation, &board, &shop).await?;
+
+    story.step("The agent's disk dies before midnight, and the day is charged all the same");
+    lose_disk(federation, &mut shop).await?;
+    Ok(result)
+}
+
+async fn income_becomes(federation: &Federation, expected: u64) -> Result<()> {
+    until(LIMIT, "the day's sums", async || {
+        let months = records(federation, "tool-month").await?;
+        let income: u64 = months.iter().filter_map(|it| it["income"].as_u64()).sum();
+        Ok((income == expected).then_some(()))
+    })
+    .await
+}
+
+/// The agent shows one more session of yesterday to its custodian, and has no bill for it.
+async fn lose_disk(federation: &Federation, shop: &mut Shop) -> Result<()> {
+    shop.agent = None;
+    let last = sessions(federation, "shop-computer").await?.remove(0);
+    let session = ToolSession {
+        id: "last".to_owned(),
+        cost: 25,
+        share: Some(BillShare {
+            site_id: last.site_id.clone(),
+            day: Zone::default().day(now_ms()).plus(-2).to_string(),
+            ..BillShare::default()
+        }),
+        ..last
+    };
+    let file = federation.machine_dir("shop").join("journal/door-log");
+    let mut saved: Value = sealed::open(&fs::read(&file)?).context("nothing is saved")?;
+    saved["sessions"] = json!([session]);
+    fs::write(file, sealed::seal(&saved)?)?;
+    shop.agent = Some(start_agent(federation, &shop.settings)?);
+    until(LIMIT, "the last session", async || {
+        let all = sessions(federation, "shop-computer").await?;
+        Ok(all.iter().any(|it| it.id == "last").then_some(()))
+    })
+    .await?;
+    shop.agent = None;
+    submit(
+        federation,
+        "operator",
+        "machine.reset",
+        json!({"machine_id": "shop-computer"}),
+    )
+    .await?;
+    income_becomes(federation, 500).await
 }
 
 /// Makes the agent's open day an earlier one.
@@ -127,12 +176,7 @@ async fn end_day(federation: &Federation, shop: &mut Shop) -> Result<()> {
     }
     fs::write(file, sealed::seal(&saved)?)?;
     shop.agent = Some(start_agent(federation, &shop.settings)?);
-    until(LIMIT, "the day's sums", async || {
-        let months = records(federation, "tool-month").await?;
-        let income: u64 = months.iter().filter_map(|it| it["income"].as_u64()).sum();
-        Ok((income == 475).then_some(()))
-    })
-    .await
+    income_becomes(federation, 475).await
 }
 
 async fn conclude(federation: &Federation, board: &Browser<'_>, shop: &Shop) -> Result<Value> {

@@ -580,6 +580,7 @@ refusal-person = Dieser Knoten hat keine Adresse dieses Mitglieds.
 refusal-person-details = Eine der persönlichen Angaben ist ungültig oder zu lang. Prüfe vor allem E-Mail-Adresse, Geburtsdatum und IBAN.
 refusal-person-keeper = Die Datenverwahrer sind gerade nicht bereit oder haben eben gewechselt. Versuch es noch einmal, und sag sonst dem Betreiber Bescheid.
 refusal-person-member = Zuerst muss die Mitgliedschaft enden und jede Rechnung bezahlt oder erlassen sein.
+refusal-person-unbilled = Werkzeuge werden nachts abgerechnet, also schuldet das Mitglied dafür vielleicht noch Geld. Seine Daten lassen sich zwei Tage nach dem Ende seines Zugangs zu kostenpflichtigen Werkzeugen löschen.
 refusal-person-debt = Solange das Mitglied Geld schuldet, lassen sich seine Daten nicht löschen. Die Schuld muss zuerst bezahlt oder erlassen werden.
 refusal-person-record = Die Einträge des Vereins sind zu lang oder nicht verschlüsselt.
 refusal-person-sealed = Die verschlüsselten Angaben sind zu lang oder nicht genau einmal für jeden Datenverwahrer verschlüsselt.

@@ -122,7 +122,14 @@ fn reported(scope: &mut Scope<'_>, machine: &Machine, log: &SealedLog) {
     }
     // A door that was moved reports the rest for its former club.
     let is_at_club = club_id(scope, &machine.site).as_ref() == Some(&owner.site_id);
+    let last = BATCHES.newest::<LogBatch>(scope, &machine.id, 1).pop();
+    if !is_at_club
+        && last.and_then(|it| club_id(scope, &it.site_id)).as_ref() != Some(&owner.site_id)
+    {
+        return;
+    }
     let batch = LogBatch {
+        is_unbillable: !is_at_club || machine.quarantined,
         machine_id: machine.id.clone(),
         site_id: if is_at_club {
             machine.site.clone()

@@ -18,6 +18,8 @@ use crate::identity::{machine_records, texts};
 
 /// An agent repeats the sessions that are running three times in this time.
 const RUNNING_MS: u64 = 30_000;
+/// Long enough for a custodian to report a session's day after midnight, in the place of its agent.
+const ENDED_MS: u64 = 26 * HOUR_MS;
 /// Only without a network does an agent's time run further ahead.
 const AHEAD_MS_MAX: u64 = 600_000;
 const SESSION_BYTES_MAX: usize = 512;
@@ -113,7 +115,12 @@ pub fn note_door_entries(
         own.sessions
             .retain(|_, (until_ms, it)| now_ms < *until_ms && !is_running(it));
         for it in &said.sessions {
-            let until_ms = now_ms + if it.ended_ms == 0 { RUNNING_MS } else { DAY_MS };
+            let until_ms = now_ms
+                + if it.ended_ms == 0 {
+                    RUNNING_MS
+                } else {
+                    ENDED_MS
+                };
             let site_id = machine.site.clone();
             if own.sessions.len() < 2 * ENTRIES_MAX {
                 let (_, before) = own.sessions.remove(&it.id).unwrap_or_default();
@@ -123,6 +130,7 @@ pub fn note_door_entries(
                 } else {
                     ToolSession {
                         site_id,
+                        share: it.share.clone().filter(|_| !machine.quarantined),
                         ..it.clone()
                     }
                 };
@@ -208,7 +216,7 @@ pub(super) fn saved_batches(state: &dyn StateRead) -> Vec<LogBatch> {
 }
 
 /// Takes back what this node had saved. Returns those that still matter: a door reports all that it
-/// has with each batch, so these are of doors that have not reported since.
+/// has with each batch, so these are of doors that have not reported since, or may have been replaced.
 #[must_use]
 pub fn restore_batches(state: &dyn StateRead, mut all: Vec<LogBatch>) -> Vec<LogBatch> {
     all.retain(|it| {
@@ -216,7 +224,7 @@ pub fn restore_batches(state: &dyn StateRead, mut all: Vec<LogBatch>) -> Vec<Log
             .log
             .as_ref()
             .and_then(|log| texts::text_key(state, &log.key_id));
-        key.is_some() && sealed_log::last_batch_ms(state, &it.machine_id) < it.time_ms + HOUR_MS
+        key.is_some() && sealed_log::last_batch_ms(state, &it.machine_id) < it.time_ms + ENDED_MS
     });
     if let Some((cache, _)) = state.cache() {
         cache.with(|saved: &mut Saved| saved.0.clone_from(&all));

@@ -1,6 +1,7 @@
 //! Charges sessions and materials to site accounts, and adds up each tool's month.
 
 use dctrl_proto::account::{books, named};
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{
     AccountTerms, EntryKind, FreeMinutes, MemberId, SiteEntry, SiteId, Tool, ToolMonth,
     ToolSession, ToolTotals, ToolUse,
@@ -8,6 +9,7 @@ use dctrl_proto::v1::{
 
 use super::records::Record;
 use crate::StateRead;
+use crate::club::doors::sealed_log;
 use crate::club::member_records::merge::survivor;
 use crate::core::deadlines::Queue;
 use crate::core::keys::text;
@@ -112,7 +114,7 @@ fn take_free_minutes(
     tool: &Tool,
     member_id: &MemberId,
     started_ms: u64,
-    minutes: u32,
+    (minutes, other_minutes): (u32, u32),
 ) -> u32 {
     let plan_id = plan_id(scope, &tool.site_id, member_id);
     let Some(free) = tool.free_hours.iter().find(|it| it.plan_id == plan_id) else {
@@ -125,8 +127,14 @@ fn take_free_minutes(
         EXPIRIES.set(scope, &path, Some(scope.time_ms() + COUNT_LIFE_MS));
     }
     let used = used.unwrap_or(0);
-    let taken = minutes.min((free.hours * 60).saturating_sub(used));
+    let taken = minutes.min((free.hours * 60).saturating_sub(used.saturating_add(other_minutes)));
     scope.put(text(FREE_MINUTES, &path), &(used + taken));
+    if let Some(it) = tool.wiring.as_ref().filter(|_| taken > 0)
+        && scope.has(Change::UseStaysPrivate)
+        && sealed_log::encrypts(scope, &it.machine_id)
+    {
+        super::lists::renew(scope, &it.machine_id);
+    }
     taken
 }
 
@@ -149,7 +157,12 @@ pub(super) fn charge(
 }
 
 /// Charges a session that has ended, at the lower prices if they have changed since its start.
-pub(super) fn bill(scope: &mut Scope<'_>, tool: &Tool, session: &mut ToolSession) {
+pub(super) fn bill(
+    scope: &mut Scope<'_>,
+    tool: &Tool,
+    session: &mut ToolSession,
+    other_free_minutes: u32,
+) {
     let Some(terms) = accounts::terms_at(scope, &tool.site_id) else {
         return;
     };
@@ -158,7 +171,13 @@ pub(super) fn bill(scope: &mut Scope<'_>, tool: &Tool, session: &mut ToolSession
         (session.started_ms < tool.priced_ms).then(|| tool.former_prices.unwrap_or_default());
     let payer = survivor(&scope.view(), &tool.site_id, &session.member_id);
     session.cost = used.charge(tool.prices.unwrap_or_default(), former, |minutes| {
-        take_free_minutes(scope, tool, &payer, session.started_ms, minutes)
+        take_free_minutes(
+            scope,
+            tool,
+            &payer,
+            session.started_ms,
+            (minutes, other_free_minutes),
+        )
     });
     session.used = Some(used.clone());
     session.currency.clone_from(&terms.currency);

@@ -12,7 +12,7 @@ use prost::Message;
 
 use super::passes::{self, Pass};
 use super::records::{self, Record};
-use super::{billing, bookings};
+use super::{billing, bookings, settling};
 use crate::StateRead;
 use crate::club::doors::lists::changed;
 use crate::club::doors::sealed_log;
@@ -59,9 +59,9 @@ struct Issue {
 }
 
 /// Whether the board has given a machine tools, or had done so for a day that may still be reported.
-pub(super) fn may_bill(scope: &Scope<'_>, machine_id: &MachineId) -> bool {
-    let it = last(scope, machine_id);
-    it.old_ms > 0 || (it.had_tools_ms > 0 && scope.time_ms() < it.had_tools_ms + 48 * HOUR_MS)
+pub(super) fn may_bill(view: &View<'_>, machine_id: &MachineId) -> bool {
+    let it = last(view.state, machine_id);
+    it.old_ms > 0 || (it.had_tools_ms > 0 && view.time_ms < it.had_tools_ms + 48 * HOUR_MS)
 }
 
 fn last(state: &dyn StateRead, machine_id: &MachineId) -> Issue {
@@ -105,6 +105,9 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
     let placement = |it: &Machine| (it.site.clone(), it.enabled, it.quarantined, it.incarnation);
     for machine in changed(scope, machine_records::MACHINES, placement) {
         if let Some(mut agent) = ToolAgent::find(scope, &machine.id) {
+            if scope.has(Change::UseStaysPrivate) {
+                settling::note_interruption(scope, &machine);
+            }
             agent.site_id = machine.site;
             agent.save(scope);
             ids.insert(machine.id);
@@ -172,7 +175,8 @@ fn add_billing(scope: &Scope<'_>, site_id: &SiteId, tools: &[Tool], list: &mut T
     }
 }
 
-/// The users of these tools, each with their member id. Members have priority over visitors.
+/// The users of these tools, each with their member id. If the room runs out, those with a fob have
+/// priority, and then members.
 fn users(state: &Scope<'_>, site_id: &SiteId, tools: &[Tool]) -> Vec<(String, ListedUser)> {
     let mask = |ids: &[String]| {
         let bits = tools.iter().rev().map(|tool| ids.contains(&tool.id));
@@ -180,7 +184,7 @@ fn users(state: &Scope<'_>, site_id: &SiteId, tools: &[Tool]) -> Vec<(String, Li
     };
     let prefix = passes::key(site_id, &MemberId::NONE);
     let mut all: Vec<Pass> = tables::rows(state, &prefix).take(PASSES_MAX).collect();
-    all.sort_by_key(|pass| pass.is_visitor);
+    all.sort_by_key(|pass| (pass.fobs.is_empty(), pass.is_visitor));
     let user = |pass: Pass| {
         let mut user = ListedUser {
             uses: mask(&pass.uses),

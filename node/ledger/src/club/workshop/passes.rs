@@ -26,9 +26,9 @@ use crate::core::keys::text;
 use crate::core::migration::Migration;
 use crate::core::scope::Scope;
 use crate::core::{sweep, tables};
-use crate::identity::club_records;
 use crate::identity::responsibility::shares;
 use crate::identity::sites::{self, people};
+use crate::identity::{club_records, members};
 use crate::money::accounts::{self, spending};
 
 /// By site and member.
@@ -139,7 +139,13 @@ pub(super) fn listed_fobs(state: &dyn StateRead, site_id: &SiteId, id: &MemberId
 
 /// A member's encoded pass for the tools of any club.
 pub(super) fn phone_pass(state: &dyn StateRead, id: &MemberId) -> Option<Vec<u8>> {
+    let freeze = members::sign_in_state(state, id).freeze;
+    let frozen_until_ms = |key: &[u8]| match freeze.as_ref().filter(|it| it.stops(key)) {
+        Some(it) if it.ends_ms == 0 => u64::MAX,
+        it => it.map_or(0, |it| it.ends_ms),
+    };
     phones::pass(state, id, |member, key, limits| PhoneKey {
+        frozen_until_ms: frozen_until_ms(key),
         starts: phones::may_sign::<ToolStart>(limits),
         stops: phones::may_sign::<ToolStop>(limits),
         pays: limits.is_none_or(|it| spending::may_spend(member.origin_of(key), it)),
@@ -196,18 +202,17 @@ fn update(scope: &mut Scope<'_>, site_id: &SiteId, tools: &[Tool], id: &MemberId
     let reads: usize = tools.iter().map(|it| 1 + it.training_ids.len()).sum();
     scope.meter().declare(2 * reads as u64);
     let key = key(site_id, id);
-    match (
-        worked_out(scope, scope.protocol_version(), site_id, tools, id),
-        tables::read(scope, &key),
-    ) {
-        (right, stored) if right == stored => return,
-        (Some(right), _) => scope.put(key, &right),
-        (None, _) => {
-            scope.delete(key);
-            if scope.has(Change::UseStaysPrivate) {
-                super::daily::pass_ended(scope, site_id, tools, id);
-            }
-        }
+    let right = worked_out(scope, scope.protocol_version(), site_id, tools, id);
+    let stored: Option<Pass> = tables::read(scope, &key);
+    if right == stored {
+        return;
+    }
+    match &right {
+        Some(right) => scope.put(key, right),
+        None => scope.delete(key),
+    }
+    if let Some(before) = stored.filter(|_| scope.has(Change::UseStaysPrivate)) {
+        super::daily::pass_changed(scope, tools, &before, right.as_ref());
     }
     for wiring in tools.iter().filter_map(|tool| tool.wiring.as_ref()) {
         super::lists::renew(scope, &wiring.machine_id);
@@ -277,6 +282,14 @@ fn sites_in_doubt(scope: &Scope<'_>) -> BTreeSet<SiteId> {
     tools.map(|it| it.site_id).chain(below).collect()
 }
 
+/// The members whose freeze this block has changed.
+fn refrozen(scope: &Scope<'_>) -> Vec<MemberId> {
+    let ids = scope.changed(members::keys::SIGN_INS).into_iter();
+    let freeze = |state: &dyn StateRead, id: &MemberId| members::sign_in_state(state, id).freeze;
+    let is_changed = |id: &MemberId| freeze(scope.overlay().base(), id) != freeze(scope, id);
+    ids.map(|key| member_in(&key)).filter(is_changed).collect()
+}
+
 pub(super) fn conclude(scope: &mut Scope<'_>) {
     if scope.scan(Tool::TABLE, None, 1).is_empty() && scope.changed(Tool::TABLE).is_empty() {
         return;
@@ -292,7 +305,8 @@ pub(super) fn conclude(scope: &mut Scope<'_>) {
         members.extend(
             replanned
                 .map(|it| it.member_id)
-                .chain(phones::rekeyed(scope)),
+                .chain(phones::rekeyed(scope))
+                .chain(refrozen(scope)),
         );
     }
     for fob in changed_fobs(scope) {

@@ -6,7 +6,7 @@
 use dctrl_proto::fob::sale_bytes;
 use dctrl_proto::v1::{
     Machine, MachineId, MemberId, Refusal, SiteId, TimeSpan, Tool, ToolAgent, ToolEvent,
-    ToolReport, ToolSession, ToolTestResult, ToolTotals, ToolUse, Training,
+    ToolReport, ToolSession, ToolTestResult, ToolTotals, ToolUse, Training, WorkshopReport,
 };
 use dctrl_proto::workshop::Device;
 use prost::Message;
@@ -73,6 +73,9 @@ pub(super) struct Claim {
     pub(super) is_limited: bool,
     #[prost(bool, tag = "3")]
     pub(super) has_ended: bool,
+    /// For one of a day's sums: the figures that are booked.
+    #[prost(message, optional, tag = "4")]
+    pub(super) booked: Option<WorkshopReport>,
 }
 
 pub(super) fn claim_key(tool_id: &str, session_id: &str) -> Vec<u8> {
@@ -220,7 +223,11 @@ pub(super) fn close_claim(scope: &mut Scope<'_>, owner_id: &str, id: &str, due_m
         has_ended: true,
         ..Claim::default()
     };
-    scope.put(claim_key(owner_id, id), &ended);
+    keep_claim(scope, owner_id, id, &ended, due_ms);
+}
+
+pub(super) fn keep_claim(scope: &mut Scope<'_>, owner_id: &str, id: &str, it: &Claim, due_ms: u64) {
+    scope.put(claim_key(owner_id, id), it);
     CLAIM_EXPIRIES.set(scope, &format!("{owner_id}/{id}"), Some(due_ms));
 }
 
@@ -289,7 +296,7 @@ fn end(scope: &mut Scope<'_>, tool: &mut Tool, session: &mut ToolSession, report
         return;
     }
     if !session.member_id.is_empty() && !report.is_repair {
-        billing::bill(scope, tool, session);
+        billing::bill(scope, tool, session, report.other_free_minutes);
     }
     let is_visitor = !session.member_id.is_empty()
         && people::find(scope, &tool.site_id, &session.member_id)

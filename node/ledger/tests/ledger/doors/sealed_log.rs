@@ -102,3 +102,25 @@ fn only_a_fob_that_is_nobodys_is_made_public_and_only_the_door_shows_entries() {
         [("bob", false), ("", false), ("", true)]
     );
 }
+
+#[test]
+fn a_door_adds_to_another_clubs_log_only_what_is_left_from_its_time_there() {
+    for (was_there, unbillable) in [(false, vec![]), (true, vec![false, true])] {
+        let mut all = hall();
+        let key_id = all.makes(NODES[0], "text_key.add", key(1));
+        if was_there {
+            report(&mut all, &key_id, 2_096);
+        }
+        all.does(
+            OPERATOR,
+            "machine.set",
+            crate::sites::machine("front", DOOR, "street"),
+        );
+        report(&mut all, &key_id, 2_096);
+        let batches = query::log_batches(&all.state, None);
+        assert_eq!(
+            Vec::from_iter(batches.iter().map(|it| it.is_unbillable)),
+            unbillable
+        );
+    }
+}

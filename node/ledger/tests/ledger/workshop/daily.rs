@@ -1,6 +1,8 @@
 //! The same workshop, once its agent encrypts its sessions.
 
 use dctrl_proto::calendar::Zone;
+use dctrl_proto::v1::{PhonePass, WorkshopReport};
+use prost::Message;
 
 use super::*;
 use crate::common::NODES;
@@ -20,11 +22,22 @@ impl Shop {
         self.all.does(AGENT, "machine.report", merged(report, more));
     }
 
-    fn sum(&mut self, id: &str, more: Value) {
+    fn of_today(&self, id: &str, more: Value) -> Value {
         let day = Zone::default().day(self.all.now_ms).to_string();
-        self.tell(
-            json!({"workshop": merged(json!({"id": id, "site_id": "hall", "day": day}), more)}),
-        );
+        merged(json!({"id": id, "site_id": "hall", "day": day}), more)
+    }
+
+    fn sum(&mut self, id: &str, more: Value) {
+        self.tell(json!({"workshop": self.of_today(id, more)}));
+    }
+
+    fn settlement(&self, id: &str, more: Value) -> Value {
+        json!({"machine_id": "shop", "report": self.of_today(id, more)})
+    }
+
+    fn settle(&mut self, node: usize, id: &str, more: Value) -> String {
+        self.all
+            .says(NODES[node], "workshop.settle", &self.settlement(id, more))
     }
 }
 
@@ -131,3 +144,155 @@ fn a_start_and_a_stop_are_relayed_and_erasure_hides_the_sessions_before_it() {
     };
     assert_eq!([used_ms, shop.all.now_ms].map(is_shown), [false, true]);
 }
+
+#[test]
+fn a_custodian_reports_for_an_agent_that_is_offline_and_that_adds_only_the_rest() {
+    let mut shop = Shop::private();
+    let tool_id = shop.tool_id.clone();
+    let totals = |seconds| json!({"totals": {"tool_id": tool_id, "seconds": seconds}});
+    shop.beat();
+    assert_eq!(shop.settle(0, "a", charge("bob", 200)), "workshop.settle");
+    shop.all.wait(HOUR);
+    assert_eq!(shop.settle(3, "a", charge("bob", 200)), "workshop.settle");
+    for amount in [200, 200, 150] {
+        assert_eq!(shop.settle(0, "a", charge("bob", amount)), "");
+        assert_eq!(shop.all.bobs().balance, 800);
+    }
+    assert_eq!(shop.settle(0, "b", totals(60)), "");
+    for _ in 0..2 {
+        shop.sum("a", charge("bob", 230));
+        shop.sum("b", totals(90));
+        assert_eq!(
+            (shop.all.bobs().balance, shop.tool().used_seconds),
+            (770, 90)
+        );
+    }
+}
+
+#[test]
+fn a_custodian_has_a_week_to_report_the_last_day_of_an_agent_that_was_replaced_or_moved() {
+    let changes: [Change; 2] = [
+        |shop| {
+            shop.all
+                .does(OPERATOR, "machine.reset", json!({"machine_id": "shop"}))
+        },
+        |shop| {
+            shop.all
+                .does(OPERATOR, "machine.set", machine("shop", AGENT, "street"))
+        },
+    ];
+    for change in changes {
+        let mut shop = Shop::private();
+        let sum: WorkshopReport =
+            serde_json::from_value(shop.of_today("a", charge("bob", 200))).unwrap();
+        let due = |shop: &Shop| {
+            let sums = |_: &_, _: &_| [(String::new(), sum.clone())].into();
+            query::unsettled(&shop.all.state, shop.all.now_ms, "alpha", sums)
+        };
+        change(&mut shop);
+        assert_eq!(due(&shop), [], "it would tell when Bob came");
+        shop.all.wait(DAY + HOUR);
+        shop.beat();
+        for it in due(&shop) {
+            shop.all.submit(NODES[0], &it).unwrap();
+        }
+        assert_eq!((shop.all.bobs().balance, due(&shop)), (800, vec![]));
+        (0..6).for_each(|_| shop.all.wait(DAY));
+        shop.beat();
+        assert_eq!(shop.settle(0, "b", charge("bob", 1)), "workshop.settle");
+    }
+}
+
+#[test]
+fn a_day_is_charged_although_the_agents_clock_ran_ahead() {
+    let mut shop = Shop::private();
+    let day = Zone::default().day(shop.all.now_ms).plus(3).to_string();
+    shop.sum("a", merged(charge("bob", 200), json!({"day": day})));
+    assert_eq!(shop.all.bobs().balance, 800);
+}
+
+#[test]
+fn erasure_waits_until_the_last_sessions_have_been_charged() {
+    for (amount, later) in [(0, ""), (4, "person.debt")] {
+        let mut shop = Shop::private();
+        let erase = |shop: &mut Shop| {
+            shop.all
+                .says(ALICE, "person.erase", &json!({"member_id": "alice"}))
+        };
+        shop.add_alice();
+        shop.does(OPERATOR, "training.record", json!({"member_id": "alice"}));
+        assert_eq!(erase(&mut shop), "person.unbilled");
+        grant(&mut shop.all, OPERATOR, "hall", "alice", &["guest"]);
+        assert_eq!(erase(&mut shop), "person.unbilled");
+        shop.sum("a", charge("alice", amount));
+        (0..49).for_each(|_| shop.all.wait(HOUR));
+        assert_eq!(erase(&mut shop), later);
+    }
+}
+
+#[test]
+fn the_agent_hears_that_a_phone_is_frozen() {
+    const PHONE: u8 = 77;
+    let mut shop = Shop::private();
+    assert_eq!(shop.all.issue(NODES[0], "bob", PHONE), "");
+    let frozen = |shop: &mut Shop| {
+        shop.all.wait(1_000);
+        shop.beat();
+        let stop = shop.payload("tool.stop", json!({"session_id": "s1"}));
+        let stop = shop.all.written(BOB, "tool.stop", &stop);
+        let pass = query::relay(&shop.all.state, shop.all.now_ms, &stop)
+            .unwrap()
+            .request
+            .pass;
+        assert_eq!(
+            shop.list().users[0].phones,
+            dctrl_proto::phone::pass_digest(&pass)
+        );
+        let keys = PhonePass::decode(&*pass).unwrap().keys;
+        Vec::from_iter(keys.iter().map(|it| it.frozen_until_ms > shop.all.now_ms))
+    };
+    shop.all.does(BOB, "member.freeze", json!({}));
+    assert_eq!(frozen(&mut shop), [false, true]);
+    shop.all.does(BOB, "member.unfreeze", json!({}));
+    assert_eq!(frozen(&mut shop), [false, false]);
+}
+
+#[test]
+fn sessions_in_clear_and_encrypted_ones_share_the_free_hours() {
+    let mut shop = Shop::private();
+    shop.change(json!({}), json!({"per_session": 0}));
+    shop.does(
+        OPERATOR,
+        "tool.offer",
+        json!({"free": {"plan_id": "year", "hours": 1}}),
+    );
+    shop.all.wait(1_000);
+    shop.report(ToolReport {
+        other_free_minutes: 50,
+        ..shop.ended("s1", 1, 30)
+    });
+    shop.all.wait(1_000);
+    assert_eq!(shop.all.bobs().balance, 800);
+    assert_eq!(shop.list().tools[0].free_minutes_used[0].minutes, 10);
+}
+
+#[test]
+fn a_list_that_runs_out_of_room_has_those_with_a_fob() {
+    let mut shop = Shop::private();
+    grant(&mut shop.all, OPERATOR, "hall", "alice", &["member"]);
+    shop.does(OPERATOR, "training.record", json!({"member_id": "alice"}));
+    shop.all.wait(1_000);
+    let users = shop.list().users;
+    assert_eq!(
+        Vec::from_iter(users.iter().map(|it| it.member_id.as_str())),
+        ["bob", "alice"]
+    );
+}
+
+inventory::submit!(crate::released::growth::Samples(|| {
+    let mut shop = Shop::private();
+    shop.all.wait(HOUR);
+    let sum = shop.settlement("a", charge("bob", 200));
+    let signed = vec![shop.all.written(NODES[0], "workshop.settle", &sum)];
+    (shop.all, signed)
+}));

@@ -309,6 +309,7 @@ pub(super) const ACTIONS: [(&str, Those); dctrl_proto::action::ACTIONS.len()] = 
     ("webhook.take", &[&[Node]]),
     ("workshop.ban", RUN_A_SITE),
     ("workshop.set", RUN_A_SITE),
+    ("workshop.settle", &[&[Node]]),
     ("workshop.visit", &[MEMBERS]),
 ];
 

@@ -3,10 +3,11 @@
 use dctrl_proto::account::COUNT_MAX;
 use dctrl_proto::action::Payload;
 use dctrl_proto::phone::session_id;
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::bus_body::Event;
 use dctrl_proto::v1::{
-    AccountTerms, ActionBody, MachineId, Refusal, Tool, ToolCommand, ToolOrder, ToolSession,
-    ToolStart, ToolStop, ToolTake, ToolUse,
+    AccountTerms, ActionBody, MachineId, MemberId, Refusal, Tool, ToolCommand, ToolOrder,
+    ToolSession, ToolStart, ToolStop, ToolTake, ToolUse,
 };
 
 use super::super::access::{self, User};
@@ -156,7 +157,7 @@ impl Action for ToolStart {
         let claim = Claim {
             member_id: member_id.to_string(),
             is_limited: caller.limits.is_some(),
-            has_ended: false,
+            ..Claim::default()
         };
         scope.put(sessions::claim_key(&tool.id, &id), &claim);
         let start = ToolOrder {
@@ -165,6 +166,10 @@ impl Action for ToolStart {
             session_id: id.clone(),
             fobs: passes::listed_fobs(scope, &tool.site_id, member_id),
             expires_at_ms: caller.waits_until_ms(&scope.view(), Self::ACTION),
+            member_id: match scope.has(Change::UseStaysPrivate) {
+                true => member_id.clone(),
+                false => MemberId::NONE,
+            },
         };
         order(scope, &machine_id, start);
         let session = ToolSession {

@@ -103,8 +103,8 @@ impl Action for ToolTest {
             tool_id: self.tool_id,
             command: ToolCommand::Test.into(),
             session_id: ids::fresh('s', caller),
-            fobs: Vec::new(),
             expires_at_ms: caller.waits_until_ms(&scope.view(), Self::ACTION),
+            ..ToolOrder::default()
         };
         order(scope, &machine_id, test);
         save(scope, *tool)
