@@ -105,7 +105,7 @@ fn only_a_fob_that_is_nobodys_is_made_public_and_only_the_door_shows_entries() {
 
 #[test]
 fn a_door_adds_to_another_clubs_log_only_what_is_left_from_its_time_there() {
-    for (was_there, unbillable) in [(false, vec![]), (true, vec![false, true])] {
+    for (was_there, unbillable) in [(false, vec![]), (true, vec![true, false])] {
         let mut all = hall();
         let key_id = all.makes(NODES[0], "text_key.add", key(1));
         if was_there {

@@ -285,7 +285,7 @@ fn a_list_that_runs_out_of_room_has_those_with_a_fob() {
     let users = shop.list().users;
     assert_eq!(
         Vec::from_iter(users.iter().map(|it| it.member_id.as_str())),
-        ["bob", "alice"]
+        ["bob", "alice", "olga"]
     );
 }
 
