@@ -65,16 +65,24 @@ impl PersonalDetails {
     }
 
     /// Brings a club's addressees up to its newest invoice. What they say of earlier invoices stays,
-    /// whatever the member's `details` claim now.
-    pub fn follow_invoices(&mut self, details: &Self, first_ms: u64, newest_ms: u64) {
+    /// whatever the member's `details` claim now. The same goes for the newest, if they were saved after it.
+    pub fn follow_invoices(
+        &mut self,
+        details: &Self,
+        saved_ms: u64,
+        (first_ms, newest_ms): (u64, u64),
+    ) {
+        if !details.number.is_empty() {
+            self.number.clone_from(&details.number);
+        }
         let (name, address) = details.address_at(newest_ms);
-        if (name, address) == (&self.name, &self.address) {
+        if (name, address) == (&self.name, &self.address)
+            || (!self.name.is_empty() && saved_ms > newest_ms)
+        {
             return;
         }
-        let known_ms = self
-            .former_addresses
-            .last()
-            .map_or(first_ms, |it| it.until_ms);
+        let last = self.former_addresses.last();
+        let known_ms = last.map_or(0, |it| it.until_ms).max(first_ms);
         let between = details.former_addresses.iter();
         let mut between = Vec::from_iter(
             (between.filter(|it| known_ms < it.until_ms && it.until_ms <= newest_ms)).cloned(),
@@ -92,7 +100,6 @@ impl PersonalDetails {
         let excess = self.former_addresses.len().saturating_sub(ADDRESSEES_MAX);
         self.former_addresses.drain(..excess);
         (self.name, self.address) = (name.to_owned(), address.to_owned());
-        self.number.clone_from(&details.number);
     }
 }
 
@@ -112,12 +119,19 @@ mod tests {
     fn each_invoice_keeps_its_addressee_whatever_the_member_claims_later() {
         let mut kept = PersonalDetails::default();
         let moved = at("B").replacing(&at("A").replacing(&at("Other club"), 5), 20);
-        kept.follow_invoices(&moved, 10, 30);
+        kept.follow_invoices(&moved, 20, (10, 30));
         let again = at("C").replacing(&moved, 40);
-        kept.follow_invoices(&again, 10, 30);
+        kept.follow_invoices(&again, 40, (10, 30));
+        let forged = PersonalDetails {
+            number: "7".into(),
+            ..at("Forged")
+        };
+        kept.follow_invoices(&forged, 45, (10, 30));
+        assert_eq!(kept.number, "7");
         assert_eq!(kept.address, "B", "no invoice has the new one yet");
-        kept.follow_invoices(&again, 10, 50);
-        kept.follow_invoices(&at("Forged"), 10, 60);
+        kept.follow_invoices(&again, 45, (30, 50));
+        let history = at("Forged").replacing(&at("Forged too").replacing(&at("X"), 41), 55);
+        kept.follow_invoices(&history, 55, (50, 60));
         let addresses = [10, 30, 50, 60].map(|ms| kept.address_at(ms).1);
         assert_eq!(addresses, ["A", "B", "C", "Forged"]);
         assert!(!format!("{kept:?}").contains("Other club"));

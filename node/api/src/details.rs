@@ -9,8 +9,8 @@ use dctrl_ledger::{StateRead, query};
 use dctrl_proto::protocol_version::Change;
 use dctrl_proto::site::Permission;
 use dctrl_proto::v1::{
-    CallerReply, MemberEvent, MemberId, MembershipView, Person, PersonalDetails, Refusal,
-    RefusalCode, SiteId,
+    CallerReply, ClubRecord, DuesInvoice, FieldValue, MemberEvent, MemberId, MembershipView,
+    Person, PersonalDetails, Refusal, RefusalCode, SiteId,
 };
 use tonic::metadata::MetadataMap;
 
@@ -24,6 +24,42 @@ pub(crate) struct Wish {
     asker: Asker,
     open: Option<Details>,
     keyring: Option<Arc<Keyring>>,
+    is_for_copy: bool,
+}
+
+fn withheld(custodians: impl Iterator<Item = String>) -> String {
+    let names = Vec::from_iter(custodians).join(" or ");
+    format!("This node cannot open the personal data. Ask {names}.")
+}
+
+/// What a member can see of the fields of their former clubs, each under the club's id and its own.
+fn former_values(
+    decryptor: &Decryptor<'_>,
+    caller: &CallerReply,
+    person: &Person,
+    all: &PersonalDetails,
+) -> Vec<FieldValue> {
+    let (state, id) = (decryptor.state, &person.member_id);
+    let recorded = query::club_records_of(state, id)
+        .into_iter()
+        .map(|it| it.site_id);
+    let mut sites =
+        BTreeSet::from_iter(recorded.chain(caller.sites.iter().map(|it| it.site_id.clone())));
+    sites.remove(&query::details_club(state, id).site_id);
+    let mut values = Vec::new();
+    for site_id in sites {
+        let mut there = PersonalDetails {
+            values: all.values.clone(),
+            ..PersonalDetails::default()
+        };
+        decryptor.add_club_record(person, &site_id, &mut there);
+        there.settle_values(&query::club_fields(state, &site_id), false);
+        values.extend(there.values.into_iter().map(|it| FieldValue {
+            field_id: format!("{site_id}/{}", it.field_id),
+            ..it
+        }));
+    }
+    values
 }
 
 impl Wish {
@@ -52,6 +88,7 @@ impl Wish {
             asker,
             open: gateway.details.clone(),
             keyring: gateway.keyring(),
+            is_for_copy: false,
         })
     }
 
@@ -93,26 +130,68 @@ impl Wish {
         })
     }
 
-    /// The names and addresses that clubs keep with a member's invoices, as far as the asker may know.
+    /// The names and addresses that clubs keep with a member's invoices, as far as the asker may know,
+    /// or why this node cannot open them.
     pub(crate) fn addressees(
         &self,
         state: &dyn StateRead,
         id: &MemberId,
-    ) -> Result<BTreeMap<SiteId, PersonalDetails>, Refusal> {
+    ) -> Result<BTreeMap<SiteId, Result<PersonalDetails, String>>, Refusal> {
         let caller = self.asker.caller(state)?;
         let is_own = caller.principal == format!("member/{id}");
         let decryptor = Decryptor::new(state, self.keyring.clone(), Viewer::default());
         let records = query::club_records_of(state, id).into_iter();
+        let opened = |it: ClubRecord| {
+            let custodians = || query::club_custodians(state, &it.site_id).into_iter();
+            let part = decryptor.club_part(&it, &it.addressees);
+            let part = part.ok_or_else(|| withheld(custodians().map(|it| it.node)));
+            (it.site_id, part)
+        };
         Ok(records
-            .filter(|it| !it.addressees.is_empty())
+            .filter(|it| !it.addressees.is_empty() && !matches!(self.asker, Asker::Program(_)))
             .filter(|it| is_own || query::may_at(&caller, Permission::Read, &it.site_id))
-            .filter_map(|it| {
-                Some((
-                    it.site_id.clone(),
-                    decryptor.club_part(&it, &it.addressees)?,
-                ))
-            })
+            .map(opened)
             .collect())
+    }
+
+    /// Adds the addressee of the invoice that was asked for. Details that are newer could say anything about it.
+    pub(crate) fn address(
+        &self,
+        state: &dyn StateRead,
+        view: &mut MembershipView,
+        invoice: Option<&DuesInvoice>,
+    ) -> Result<(), Refusal> {
+        let Some(membership) = &view.membership else {
+            return Ok(());
+        };
+        let saved_ms = view.person.as_ref().map_or(0, |it| it.saved_ms);
+        let issued = invoice.and_then(|it| it.history.first());
+        if view.details.is_some() && issued.is_none_or(|it| saved_ms <= it.time_ms) {
+            return Ok(());
+        }
+        let site_id = invoice.map_or(&membership.site_id, |it| &it.site_id);
+        match self
+            .addressees(state, &membership.member_id)?
+            .remove(site_id)
+        {
+            Some(Ok(it)) => {
+                view.addressee = Some(it);
+                if invoice.is_some_and(|it| it.site_id != membership.site_id) {
+                    view.withheld.clear();
+                }
+            }
+            Some(Err(why)) if invoice.is_some() => (view.details, view.withheld) = (None, why),
+            _ => {}
+        }
+        Ok(())
+    }
+
+    /// The same wish, for a copy of all that is stored.
+    pub(crate) fn for_copy(self) -> Self {
+        Self {
+            is_for_copy: true,
+            ..self
+        }
     }
 
     /// What the asker may see of the details that the vault has opened.
@@ -139,8 +218,12 @@ impl Wish {
         {
             all.club_key.clear();
         }
+        let is_own_copy =
+            self.is_for_copy && caller.principal == format!("member/{}", person.member_id);
+        let former = is_own_copy.then(|| former_values(decryptor, caller, person, &all));
         decryptor.add_club_record(person, &club.site_id, &mut all);
         all.settle_values(&club.fields, is_for_staff);
+        all.values.extend(former.into_iter().flatten());
         if !is_for_staff {
             all.before_import.clear();
         }
@@ -179,15 +262,7 @@ impl Wish {
                 return Err(refusal);
             }
             if let Some(details) = &person.details {
-                let nodes: Vec<&str> = details
-                    .wraps
-                    .iter()
-                    .map(|wrap| wrap.node.as_str())
-                    .collect();
-                view.withheld = format!(
-                    "This node cannot open the personal data. Ask {}.",
-                    nodes.join(" or ")
-                );
+                view.withheld = withheld(details.wraps.iter().map(|it| it.node.clone()));
                 wanted.push(view);
                 persons.push(person);
             }

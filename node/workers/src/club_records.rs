@@ -173,12 +173,12 @@ fn draft(it: SplitContext, versions: Versions, stored: &[PersonalDetails; 2]) ->
     entries
         .values
         .retain(|value| it.fields.iter().any(|field| field.id == value.field_id));
-    if let Some((first_ms, newest_ms)) = it.invoiced_ms {
+    if let Some(invoiced_ms) = it.invoiced_ms {
         let confirmed = match person.is_unconfirmed {
             true => (present.clone()).confirmed_by(&club.clone().unwrap_or_default()),
             false => present.clone(),
         };
-        addressees.follow_invoices(&confirmed, first_ms, newest_ms);
+        addressees.follow_invoices(&confirmed, person.saved_ms, invoiced_ms);
     }
     let mut split = SplitPerson {
         replaces: person.state_digest(&it.record),

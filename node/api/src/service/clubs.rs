@@ -54,9 +54,8 @@ impl Service {
                     wish.grant(snapshot, [&mut *view])?;
                     [reply.history, reply.notes] = wish.history(snapshot, member_id)?;
                 }
-                if let (None, Some(it)) = (&view.details, &view.membership) {
-                    view.addressee = wish.addressees(snapshot, member_id)?.remove(&it.site_id);
-                }
+                let invoice = reply.invoices.iter().find(|it| it.id == *from_invoice);
+                wish.address(snapshot, view, invoice)?;
             }
             if let Reader::Program(key) = reader {
                 for_program(key, reply.view.as_mut_slice())?;

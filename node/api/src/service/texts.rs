@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use dctrl_auth::text_cipher::Keyring;
 use dctrl_host::clock::now_ms;
 use dctrl_ledger::query::{self, ClearText};
 use dctrl_ledger::{StateRead, audience, personal, records};
@@ -47,6 +48,43 @@ pub(super) fn readable_name(
     }
 }
 const TEXTS_MAX: usize = 1_000;
+
+/// The versions follow the order of their contracts, and each contract's begin with 1.
+fn decrypt_versions(decryptor: &Decryptor<'_>, data: &mut PersonalData) {
+    let contracts = data.records.iter().filter_map(|body| match &body.event {
+        Some(Event::Contract(contract)) => Some(contract.id.as_str()),
+        _ => None,
+    });
+    let versions = data
+        .contract_versions
+        .chunk_by_mut(|_, next: &ContractVersion| next.number > 1);
+    for (id, versions) in contracts.zip(versions) {
+        versions
+            .iter_mut()
+            .for_each(|version| decryptor.contract_version(id, version));
+    }
+}
+
+/// Decrypts the groups in a copy's memberships. A member can otherwise read only those that they are in now.
+fn name_groups(state: &dyn StateRead, keyring: Option<Arc<Keyring>>, data: &mut PersonalData) {
+    for body in data.records.iter_mut().chain(&mut data.membership_history) {
+        if let Some(Event::Membership(it)) = &mut body.event
+            && it.member_id == data.member_id
+        {
+            let club = Decryptor::new(
+                state,
+                keyring.clone(),
+                personal::Viewer::of_site(&it.site_id),
+            );
+            for group in it.terms.iter_mut().flat_map(|it| &mut it.groups) {
+                if let Some(content) = Encrypted::parse(group).and_then(|it| club.content(&it).ok())
+                {
+                    *group = content.text;
+                }
+            }
+        }
+    }
+}
 
 /// The other data custodians of a site's club, if this node cannot decrypt its texts.
 pub(super) fn custodians_elsewhere(
@@ -250,6 +288,7 @@ impl Service {
         let asker = Asker::of(request.metadata(), &self.gateway, "").map_err(refused)?;
         asker.require(EVERYTHING).map_err(refused)?;
         let wish = Wish::new(&asker, request.metadata(), &self.gateway).map_err(refused)?;
+        let wish = wish.for_copy();
         let GetPersonalDataRequest {
             member_id: id,
             receipts_from,
@@ -262,6 +301,7 @@ impl Service {
         });
         let (is_own, caller, id) = own.await.map(Response::into_inner)?;
         let turn = Arc::clone(&self.reports).acquire_owned().await;
+        let keyring = self.gateway.keyring();
         let (indexes, store) = (
             Arc::clone(&self.gateway.indexes),
             self.gateway.store.clone(),
@@ -287,26 +327,20 @@ impl Service {
             data.access_log.extend(decryptor.entries_of(&id));
             data.records.extend(decryptor.sessions_of(&id));
             query::hide_hidden_fields(snapshot, &caller, &mut data.changes);
-            data.addressees = wish.addressees(snapshot, &id)?.into_values().collect();
+            for it in wish.addressees(snapshot, &id)?.into_values() {
+                match it {
+                    Ok(it) => data.addressees.push(it),
+                    Err(why) => view[0].withheld = why,
+                }
+            }
+            name_groups(snapshot, keyring, &mut data);
             data.changes.extend(wish.history(snapshot, &id)?.concat());
             let [
                 MembershipView {
                     details, withheld, ..
                 },
             ] = view;
-            // The versions follow the order of their contracts, and each contract's begin with 1.
-            let contracts = data.records.iter().filter_map(|body| match &body.event {
-                Some(Event::Contract(contract)) => Some(contract.id.as_str()),
-                _ => None,
-            });
-            let versions = data
-                .contract_versions
-                .chunk_by_mut(|_, next: &ContractVersion| next.number > 1);
-            for (id, versions) in contracts.zip(versions) {
-                versions
-                    .iter_mut()
-                    .for_each(|version| decryptor.contract_version(id, version));
-            }
+            decrypt_versions(decryptor, &mut data);
             Ok(PersonalData {
                 details,
                 withheld,

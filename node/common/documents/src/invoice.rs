@@ -80,8 +80,7 @@ impl Paper<'_> {
     }
 
     fn details(&self) -> PersonalDetails {
-        let kept = self.view.details.as_ref().or(self.view.addressee.as_ref());
-        kept.cloned().unwrap_or_default()
+        self.view.details.clone().unwrap_or_default()
     }
 
     fn money(&self, units: i64) -> String {
@@ -97,7 +96,12 @@ impl Paper<'_> {
     }
 
     fn letterhead(&self) -> Block {
-        let (invoice, own, details) = (self.invoice, &self.issuer.invoicing, self.details());
+        let (invoice, own) = (self.invoice, &self.issuer.invoicing);
+        let details = self
+            .view
+            .addressee
+            .clone()
+            .unwrap_or_else(|| self.details());
         let issued_ms = invoice.history.first().map_or(u64::MAX, |it| it.time_ms);
         let (name, address) = details.address_at(issued_ms);
         let name = if name.is_empty() {
@@ -267,6 +271,9 @@ pub async fn download<R: ClubReader>(
     };
     if is_receipt && invoice.state() != DuesState::Paid {
         return Ok(Err(t!("documents-this-invoice-is-not")));
+    }
+    if let Some(view) = member.view.as_ref().filter(|it| !it.withheld.is_empty()) {
+        return Ok(Err(view.withheld.clone()));
     }
     let request = GetClubRequest {
         site_id: invoice.site_id.clone(),

@@ -21,6 +21,7 @@ mod records;
 pub(crate) mod release;
 pub(crate) mod terms;
 
+use dctrl_proto::protocol_version::Change;
 use dctrl_proto::v1::{Club, ClubPage, DuesPlan, MemberId, Membership, Offer, Refusal, SiteId};
 
 use crate::StateRead;
@@ -28,10 +29,11 @@ use crate::club::reports;
 use crate::core::feature::{Feature, SiteBlocker};
 use crate::core::keys::text;
 use crate::core::refuse::{ensure, exhausted, precond};
-use crate::core::scope::Scope;
+use crate::core::scope::{Scope, View};
 use crate::core::tables;
 use crate::identity::{club_records, persons};
 
+use crate::money::accounts;
 pub(crate) use club_records::present_or_former;
 use club_records::{FORMER, former};
 
@@ -147,19 +149,23 @@ fn require_unmerged(membership: &Membership) -> Result<(), Refusal> {
 }
 
 /// A member's record as it is at this club, or as it would begin there.
-fn at(
-    state: &dyn StateRead,
-    member_id: &MemberId,
-    site_id: &SiteId,
-) -> Result<Membership, Refusal> {
+fn at(view: &View<'_>, member_id: &MemberId, site_id: &SiteId) -> Result<Membership, Refusal> {
+    let state = view.state;
     let before = club_records::membership(state, member_id).ok();
     if let Some(before) = &before {
         if before.site_id == site_id {
             require_unmerged(before)?;
             return Ok(before.clone());
         }
+        // Their details go with them, so a club that is owed money would no longer know by whom.
+        let owes = || {
+            let terms = accounts::terms_at(state, &before.site_id);
+            terms.is_some_and(|it| accounts::account(state, &it, member_id).balance < 0)
+        };
         ensure(
-            before.standing().has_ended() && before.open.is_empty(),
+            before.standing().has_ended()
+                && before.open.is_empty()
+                && !(view.has(Change::DataStaysWithClub) && owes()),
             || precond(reason!("membership.site/other_club")),
         )?;
     }

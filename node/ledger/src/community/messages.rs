@@ -112,6 +112,19 @@ pub(crate) fn is_for(
         .is_some_and(|one| visibility::is_in(state, &readers(&one), member_id))
 }
 
+/// Whether a text is for this member by name. Then it stays theirs after they have left.
+pub(crate) fn is_addressed_to(
+    state: &dyn StateRead,
+    site_id: &SiteId,
+    readers: &TextReaders,
+    member_id: &MemberId,
+) -> bool {
+    readers.member_ids.contains(member_id)
+        || (readers.message_ms > 0
+            && tables::read(state, &key(site_id, readers.message_ms))
+                .is_some_and(|one: SiteMessage| one.member_ids.contains(member_id)))
+}
+
 /// Whether the message with this time is for all members of its site.
 pub(crate) fn is_for_all(state: &dyn StateRead, site_id: &SiteId, time_ms: u64) -> bool {
     tables::read(state, &key(site_id, time_ms))

@@ -8,11 +8,12 @@ use dctrl_proto::v1::{BusBody, JournalEntry, MemberId, Passage, PersonalData, Re
 use super::owners::{OwnRows, OwnerIndex, account_holders};
 use crate::StateRead;
 use crate::club::{clubs, contracts, doors, fobs, reports, treasury};
+use crate::community::messages;
 use crate::core::audience::{Audience, Reader, Whose};
 use crate::core::records::{DataCopy, RecordEvent, Source, sources};
 use crate::core::refuse::invalid;
 use crate::core::{keys, personal, receipts, tables};
-use crate::identity::{machine_records, members, visibility};
+use crate::identity::{machine_places, members, texts, visibility};
 use crate::jobs::email;
 use crate::money::books;
 
@@ -36,13 +37,8 @@ pub fn personal_data(
     let meta = tables::meta(state);
     let may_read =
         |site_id| is_own || clubs::query::require_site_reader(state, reader, &site_id).is_ok();
-    let is_shown = |one: &Passage| {
-        may_read(
-            machine_records::find(state, &one.machine_id)
-                .unwrap_or_default()
-                .site,
-        )
-    };
+    let is_shown =
+        |one: &Passage| may_read(machine_places::site_at(state, &one.machine_id, one.time_ms));
     let rows = &OwnRows::new(state, index, member_id);
     let records = records(state, rows, Some(reader).filter(|_| !is_own), member_id);
     let versions = records.iter().flat_map(|body| match &body.event {
@@ -137,12 +133,19 @@ fn records(
         .collect()
 }
 
-/// Whether a row has a text under the member's key that they may read.
+/// Whether a row has a text that the member may read, and that is under their key or addressed to them.
 fn has_text_of(state: &dyn StateRead, key: &[u8], value: &[u8], member_id: &MemberId) -> bool {
     let mut is_found = false;
     if let Some(table) = personal::table_of(key) {
         (table.texts)(state, key, value, &mut |usage, _| {
-            is_found |= usage.owner.member_id == *member_id && !usage.readers.only_board;
+            is_found |= !usage.readers.only_board
+                && (usage.owner.member_id == *member_id
+                    || messages::is_addressed_to(
+                        state,
+                        &texts::site_of(state, &usage.owner),
+                        &usage.readers,
+                        member_id,
+                    ));
         });
     }
     is_found

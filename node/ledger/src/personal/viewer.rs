@@ -182,6 +182,7 @@ impl Viewer {
                     && groups::of(state, id, &site_id).contains(&readers.group))
                 || (readers.message_ms > 0
                     && messages::is_for(state, &site_id, readers.message_ms, id))
+                || messages::is_addressed_to(state, &site_id, readers, id)
         };
         let has_named_list = || {
             let name = text.to_string();

@@ -173,6 +173,22 @@ fn text_actions() -> (Federation, Vec<SignedAction>) {
 inventory::submit!(crate::released::growth::Samples(text_actions));
 
 #[test]
+fn a_clubs_copy_has_the_entries_at_a_door_that_has_moved_away_since() {
+    let mut all = club();
+    all.add_door();
+    all.enter();
+    all.wait(HOUR);
+    all.does(OPERATOR, "machine.set", machine("front", DOOR, "street"));
+    grant(&mut all, OPERATOR, "hall", "alice", &["staff"]);
+    let (reader, bob) = (
+        crate::sites::reader_of(&all, crate::common::ALICE),
+        "bob".into(),
+    );
+    let copy = dctrl_ledger::personal::personal_data(&all.state, None, &reader, &bob, false);
+    assert_eq!(copy.unwrap().access_log.len(), 1);
+}
+
+#[test]
 fn door_entries_are_gone_from_the_state_after_the_retention_time() {
     for (setting, days) in [(0, 30), (7, 7)] {
         let mut all = club();

@@ -149,19 +149,90 @@ fn an_invoice_keeps_its_addressee_after_a_move_and_an_erasure() {
         reply.json()["view"]["addressee"]["address"].clone()
     };
     wait_for_split(&federation, |row| texts_in(row) == 1);
-    ida.cli("members details ida --address 'Oak Lane 2'");
+    let own = || {
+        let reply = ida
+            .rest()
+            .get("memberships/ida?details=true&from_invoice=ida.0001");
+        reply.json()["view"]["addressee"]["address"].clone()
+    };
+    // This also drops her earlier addresses.
+    ida.cli("members details ida --replace --name Nobody --address 'Oak Lane 2'");
+    let before = federation.row(0, b"club-record/ida/alpha").unwrap();
+    operator.cli("members details ida --number 4711");
+    wait_for_split(&federation, |row| row != before);
+    assert_eq!(addressee(), "Elm Street 7");
     pay_and_leave(&federation);
     add_beta(&federation);
     ida.cli("members apply beta free");
-    assert_eq!(addressee(), "Elm Street 7");
+    assert_eq!([addressee(), own()], ["Elm Street 7"; 2]);
     operator.cli("members end ida");
     ida.cli("members erase ida");
-    assert_eq!(addressee(), "Elm Street 7");
+    assert_eq!([addressee(), own()], ["Elm Street 7"; 2]);
     let copy = ida.json("members data").to_string();
     assert!(
-        copy.contains("Elm Street 7") && !copy.contains("Oak Lane"),
+        copy.contains("Elm Street 7") && copy.contains("\"4711\"") && !copy.contains("Oak Lane"),
         "{copy}"
     );
+}
+
+#[test]
+fn a_node_that_cannot_open_an_addressee_says_so_and_the_command_asks_another() {
+    let federation = start(2);
+    let (ida, operator) = (ida(&federation), federation.operator());
+    wait_for_split(&federation, |row| texts_in(row) == 1);
+    pay_and_leave(&federation);
+    add_beta(&federation);
+    operator.cli("club set beta --custodians bravo");
+    ida.cli("members apply beta free");
+    wait_until("the handover", || {
+        let copy = ida.at_node(1).json("members data");
+        (copy["details"]["name"] == "Ida Berg")
+            .then_some(())
+            .ok_or_else(|| copy.to_string())
+    });
+    let copy = ida.at_node(1).json("members data");
+    assert_eq!(
+        copy["withheld"],
+        "This node cannot open the personal data. Ask alpha."
+    );
+    ida.at_node(1)
+        .cli("members details ida --address 'Oak Lane 2'");
+    ida.at_node(1).refusal("dues pdf ida.0001");
+    ida.cli("dues pdf ida.0001");
+}
+
+#[test]
+fn a_debtor_cannot_take_her_details_to_another_club() {
+    let federation = start(1);
+    let (ida, operator) = (ida(&federation), federation.operator());
+    operator.cli("balances set alpha --currency EUR --credit-limit 100");
+    operator.cli("balances open alpha ida 80 --owes");
+    pay_and_leave(&federation);
+    add_beta(&federation);
+    assert_eq!(ida.refusal("members apply beta free"), "membership.site");
+}
+
+#[test]
+fn a_copy_has_the_fields_and_groups_of_a_former_club() {
+    let federation = start(1);
+    let (ida, operator) = (ida(&federation), federation.operator());
+    let fields = json!({"site_id": "alpha", "fields": [
+        {"id": "locker", "label": "Locker", "access": "Read"},
+        {"id": "shirt", "label": "Shirt", "access": "Change"},
+    ]});
+    operator.cli(&format!("submit club.fields '{fields}'"));
+    import(
+        &federation,
+        "Locker,Shirt,Groups",
+        "top-left,extra-long,woodwork",
+    );
+    wait_for_split(&federation, |row| texts_in(row) == 2);
+    pay_and_leave(&federation);
+    add_beta(&federation);
+    ida.cli("members apply beta free");
+    let copy = ida.json("members data").to_string();
+    let found = ["top-left", "extra-long", "woodwork", "[encrypted"].map(|it| copy.contains(it));
+    assert_eq!(found, [true, true, true, false], "{copy}");
 }
 
 #[test]
@@ -170,11 +241,14 @@ fn a_former_members_copy_has_her_own_messages_and_no_others() {
     let (ida, operator) = (ida(&federation), federation.operator());
     ida.cli("messages post alpha 'Who has the drill?'");
     operator.cli("messages post alpha 'It is in the cellar'");
+    operator.cli("messages post alpha 'Bring it back' --to ida");
     pay_and_leave(&federation);
     for copy in [ida.json("members data"), operator.json("members data ida")] {
         let copy = copy.to_string();
         assert!(
-            copy.contains("Who has the drill?") && !copy.contains("cellar"),
+            copy.contains("Who has the drill?")
+                && copy.contains("Bring it back")
+                && !copy.contains("cellar"),
             "{copy}"
         );
     }

@@ -118,8 +118,7 @@ pub(super) async fn go(stage: Stage<'_>) -> Result<Value> {
     let result = conclude(federation, &board, &shop).await?;
 
     story.step("The agent's disk dies before midnight, and the day is charged all the same");
-    lose_disk(federation, &mut shop).await?;
-    Ok(result)
+    lose_disk(federation, &mut shop).await.map(|()| result)
 }
 
 async fn income_becomes(federation: &Federation, expected: u64) -> Result<()> {

@@ -23,7 +23,7 @@ pub(crate) fn hold(
         !members::suspension::has_left(scope, &members::require(scope, id)?, site_id),
         || precond(reason!("member.status/left")),
     )?;
-    let mut membership = clubs::at(scope, id, site_id)?;
+    let mut membership = clubs::at(&scope.view(), id, site_id)?;
     let mut at_site = None;
     if !membership.standing().runs() {
         enrol::begin(

@@ -2,7 +2,7 @@
 
 use dctrl_proto::site::{Permission, permits};
 use dctrl_proto::v1::{
-    CallerReply, Club, ClubDocument, MemberEvent, MemberId, PersonalDetails, SiteId,
+    CallerReply, Club, ClubDocument, MemberEvent, MemberField, MemberId, PersonalDetails, SiteId,
 };
 
 use super::{documents, history};
@@ -88,4 +88,12 @@ pub fn club_document(
 #[must_use]
 pub fn is_merged(state: &dyn StateRead, id: &MemberId) -> bool {
     club_records::membership(state, id).is_ok_and(|it| it.is_merged())
+}
+
+/// The fields that the club at a site has added. A site that is no club has none.
+#[must_use]
+pub fn club_fields(state: &dyn StateRead, site_id: &SiteId) -> Vec<MemberField> {
+    club_records::find(state, site_id)
+        .unwrap_or_default()
+        .fields
 }

@@ -9,7 +9,11 @@ use crate::common::NODES;
 
 impl Shop {
     fn private() -> Self {
-        let mut shop = Self::new();
+        Self::new().encrypting()
+    }
+
+    fn encrypting(self) -> Self {
+        let mut shop = self;
         let key_id = (shop.all).makes(NODES[0], "text_key.add", crate::doors::sealed_log::key(1));
         shop.tell(json!({"log": {"key_id": key_id, "sealed": "00"}}));
         shop
@@ -152,7 +156,7 @@ fn a_custodian_reports_for_an_agent_that_is_offline_and_that_adds_only_the_rest(
     let totals = |seconds| json!({"totals": {"tool_id": tool_id, "seconds": seconds}});
     shop.beat();
     assert_eq!(shop.settle(0, "a", charge("bob", 200)), "workshop.settle");
-    shop.all.wait(HOUR);
+    shop.all.wait(DAY + HOUR);
     assert_eq!(shop.settle(3, "a", charge("bob", 200)), "workshop.settle");
     for amount in [200, 200, 150] {
         assert_eq!(shop.settle(0, "a", charge("bob", amount)), "");
@@ -187,7 +191,7 @@ fn a_custodian_has_a_week_to_report_the_last_day_of_an_agent_that_was_replaced_o
             serde_json::from_value(shop.of_today("a", charge("bob", 200))).unwrap();
         let due = |shop: &Shop| {
             let sums = |_: &_, _: &_| [(String::new(), sum.clone())].into();
-            query::unsettled(&shop.all.state, shop.all.now_ms, "alpha", sums)
+            query::unsettled(&shop.all.state, shop.all.now_ms, "node-0", sums)
         };
         change(&mut shop);
         assert_eq!(due(&shop), [], "it would tell when Bob came");
@@ -289,9 +293,33 @@ fn a_list_that_runs_out_of_room_has_those_with_a_fob() {
     );
 }
 
+#[test]
+fn after_the_upgrade_the_list_has_the_phones_of_those_who_were_trained_before() {
+    let mut all = crate::sites::two_sites_with(|it| it.rules = 3);
+    all.announce();
+    all.prices();
+    all.set_club(json!({}));
+    all.enrol("bob", json!({"terms": {"plan_id": "year"}}));
+    let mut shop = Shop::open(all);
+    shop.all.upgrade_to(4);
+    (0..5).for_each(|_| shop.all.wait(1_000));
+    let mut shop = shop.encrypting();
+    shop.beat();
+    assert_eq!(shop.says(BOB, "tool.start", json!({})), query::NEEDS_RELAY);
+    let start = shop
+        .all
+        .written(BOB, "tool.start", &shop.payload("tool.start", json!({})));
+    let relay = query::relay(&shop.all.state, shop.all.now_ms, &start).unwrap();
+    let digest = dctrl_proto::phone::pass_digest(&relay.request.pass);
+    let permit = shop
+        .list()
+        .permit(&shop.tool_id, |it| it.phones == digest, shop.all.now_ms);
+    assert_eq!(permit.unwrap().user.member_id, "bob");
+}
+
 inventory::submit!(crate::released::growth::Samples(|| {
     let mut shop = Shop::private();
-    shop.all.wait(HOUR);
+    shop.beat_as(false);
     let sum = shop.settlement("a", charge("bob", 200));
     let signed = vec![shop.all.written(NODES[0], "workshop.settle", &sum)];
     (shop.all, signed)

@@ -36,12 +36,12 @@ fn sender(state: &dyn StateRead, id: &MemberId, site_id: &SiteId) -> Option<Memb
 
 /// The membership of somebody who applies for a plan.
 pub(super) fn plan(
-    state: &dyn StateRead,
+    view: &View<'_>,
     club: &Club,
     id: &MemberId,
     (plan_id, chosen_amount): (&str, u64),
 ) -> Result<Membership, Refusal> {
-    let mut membership = clubs::at(state, id, &club.site_id)?;
+    let mut membership = clubs::at(view, id, &club.site_id)?;
     ensure(!membership.standing().runs(), || {
         exists(reason!("membership/exists"))
     })?;
@@ -63,7 +63,7 @@ pub(super) fn plan(
     membership.erasure_asked_on.clear();
     membership.last_on.clear();
     (membership.own_notice, membership.released) = (false, false);
-    clubs::terms::require(state, club, &membership)?;
+    clubs::terms::require(view.state, club, &membership)?;
     Ok(membership)
 }
 
@@ -128,7 +128,7 @@ impl Action for MembershipApply {
             ELSEWHERE.require(view, &operator_id)?;
         }
         plan(
-            state,
+            view,
             &club_records::require(state, &self.site_id)?,
             id,
             (&self.plan_id, self.chosen_amount),

@@ -251,7 +251,7 @@ fn plan_membership(
     set: &MembershipSet,
 ) -> Result<Enrolment, Refusal> {
     let (state, id) = (view.state, &set.member_id);
-    let mut membership = clubs::at(state, id, &set.site_id)?;
+    let mut membership = clubs::at(view, id, &set.site_id)?;
     let is_added = set.import_ms > 0 && is_unknown(state, &membership);
     let joined = &membership.joined_on;
     ensure(

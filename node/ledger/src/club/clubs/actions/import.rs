@@ -102,7 +102,7 @@ fn membership(
         exists(reason!("membership.import/reference"))
     })?;
     let billed = Day::parse(&set.billed_from).unwrap_or(today);
-    let mut membership = clubs::at(view.state, &set.member_id, &set.site_id)?;
+    let mut membership = clubs::at(view, &set.member_id, &set.site_id)?;
     membership.terms.clone_from(&set.terms);
     if import.standing().has_ended() {
         membership.joined_on = Day::parse(&set.joined_on).unwrap_or(today).to_string();
@@ -175,7 +175,7 @@ impl Action for MembershipImport {
         let is_guest = self.standing() == Standing::Unspecified;
         // Guests count towards no club's size, so one is taken only where a member would be.
         let (membership, displaced) = if is_guest {
-            clubs::at(state, &set.member_id, &set.site_id).map(|_| (None, None))?
+            clubs::at(view, &set.member_id, &set.site_id).map(|_| (None, None))?
         } else {
             membership(view, self, &set).map(|(it, displaced)| (Some(it), displaced))?
         };

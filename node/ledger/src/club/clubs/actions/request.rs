@@ -73,7 +73,7 @@ impl Action for MembershipRequest {
             &custodians::of_club(state, Some(&club)),
         )?;
         let mut membership = apply::plan(
-            state,
+            view,
             &club,
             &self.member_id,
             (&self.plan_id, self.chosen_amount),
