@@ -5,12 +5,21 @@ use prost::Message;
 use ring::digest::{SHA256, digest};
 
 use crate::claim::parts;
-use crate::v1::{ClubRecord, MemberField, MemberFieldAccess, Person, PersonalDetails};
+use crate::v1::{ClubRecord, DuesInvoice, MemberField, MemberFieldAccess, Person, PersonalDetails};
 
 /// How many earlier addresses a club keeps for one member's invoices.
 const ADDRESSEES_MAX: usize = 20;
 
 impl Person {
+    /// Whether the details were saved after an invoice, and so could say anything about its addressee.
+    #[must_use]
+    pub fn is_newer_than(&self, invoice: &DuesInvoice) -> bool {
+        invoice
+            .history
+            .first()
+            .is_some_and(|it| it.time_ms < self.saved_ms)
+    }
+
     /// Changes with the sealed details and with the club's record, so that a split replaces only what
     /// it was made from.
     #[must_use]

@@ -45,13 +45,15 @@ fn former_values(
         .map(|it| it.site_id);
     let mut sites =
         BTreeSet::from_iter(recorded.chain(caller.sites.iter().map(|it| it.site_id.clone())));
-    sites.remove(&query::details_club(state, id).site_id);
+    let present = query::details_club(state, id);
+    sites.remove(&present.site_id);
     let mut values = Vec::new();
     for site_id in sites {
         let mut there = PersonalDetails {
             values: all.values.clone(),
             ..PersonalDetails::default()
         };
+        there.drop_entries(&present.fields);
         decryptor.add_club_record(person, &site_id, &mut there);
         there.settle_values(&query::club_fields(state, &site_id), false);
         values.extend(there.values.into_iter().map(|it| FieldValue {
@@ -154,7 +156,7 @@ impl Wish {
             .collect())
     }
 
-    /// Adds the addressee of the invoice that was asked for. Details that are newer could say anything about it.
+    /// Adds the addressee of the invoice that was asked for, unless the details are those from its time.
     pub(crate) fn address(
         &self,
         state: &dyn StateRead,
@@ -164,9 +166,12 @@ impl Wish {
         let Some(membership) = &view.membership else {
             return Ok(());
         };
-        let saved_ms = view.person.as_ref().map_or(0, |it| it.saved_ms);
-        let issued = invoice.and_then(|it| it.history.first());
-        if view.details.is_some() && issued.is_none_or(|it| saved_ms <= it.time_ms) {
+        let is_newer = view
+            .person
+            .as_ref()
+            .zip(invoice)
+            .is_some_and(|(person, it)| person.is_newer_than(it));
+        if view.details.is_some() && !is_newer {
             return Ok(());
         }
         let site_id = invoice.map_or(&membership.site_id, |it| &it.site_id);

@@ -53,20 +53,22 @@ impl Decryptor<'_> {
             };
         let shown = query::shown_entries(state, machine_id).into_iter();
         let shown = shown.flat_map(|(site_id, it)| readable(&site_id, None, vec![it], now_ms));
-        let stored = query::log_batches(state, machine_id)
-            .into_iter()
-            .flat_map(|batch| {
-                let (club_id, entries) = self.opened(&batch).unwrap_or_default();
-                let some = readable(
-                    &batch.site_id,
-                    Some(&club_id),
-                    entries.passages,
-                    batch.time_ms,
-                );
-                some.into_iter().rev()
-            });
         // An entry is in memory and in its batch for a while, and a door may report a batch twice.
-        let all = BTreeMap::from_iter(stored.take(enough).chain(shown));
+        let mut all = BTreeMap::new();
+        for batch in query::log_batches(state, machine_id) {
+            let newer = (batch.time_ms + CLOCK_AHEAD_MS_MAX, MachineId::NONE)..;
+            if all.len() >= enough && all.range(newer).count() >= enough {
+                break;
+            }
+            let (club_id, entries) = self.opened(&batch).unwrap_or_default();
+            all.extend(readable(
+                &batch.site_id,
+                Some(&club_id),
+                entries.passages,
+                batch.time_ms,
+            ));
+        }
+        all.extend(shown);
         all.into_values().collect()
     }
 

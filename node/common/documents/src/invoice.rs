@@ -272,9 +272,6 @@ pub async fn download<R: ClubReader>(
     if is_receipt && invoice.state() != DuesState::Paid {
         return Ok(Err(t!("documents-this-invoice-is-not")));
     }
-    if let Some(view) = member.view.as_ref().filter(|it| !it.withheld.is_empty()) {
-        return Ok(Err(view.withheld.clone()));
-    }
     let request = GetClubRequest {
         site_id: invoice.site_id.clone(),
         invoicing_version: invoice.invoicing_version,

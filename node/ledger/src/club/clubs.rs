@@ -165,7 +165,7 @@ fn at(view: &View<'_>, member_id: &MemberId, site_id: &SiteId) -> Result<Members
         ensure(
             before.standing().has_ended()
                 && before.open.is_empty()
-                && !(view.has(Change::DataStaysWithClub) && owes()),
+                && !(view.has(Change::DataStaysWithClub) && !before.released && owes()),
             || precond(reason!("membership.site/other_club")),
         )?;
     }

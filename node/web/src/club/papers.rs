@@ -127,12 +127,14 @@ async fn of_member(
     let member = user
         .call(invoice::request(&id), |api, it| api.get_membership(it))
         .await?;
+    if kind == "earlier" {
+        return Ok(earlier_page(&user, &member));
+    }
     let view = member.view.clone().unwrap_or_default();
     if !view.withheld.is_empty() {
         return Err(not_found(dctrl_ui::text::recorded(&view.withheld)).into());
     }
     let (name, pdf) = match kind.as_str() {
-        "earlier" => return Ok(earlier_page(&user, &member)),
         "invoice" | "receipt" => invoice::download(&user, &member, &id, kind == "receipt")
             .await?
             .map_err(not_found)?,

@@ -75,13 +75,20 @@ pub(super) fn draft(
     mut details: PersonalDetails,
     other_name: Option<String>,
 ) -> Option<Draft> {
-    let matter = context(state, node, id)?;
+    let mut matter = context(state, node, id)?;
     membership::address(&matter, &mut details);
-    Decryptor::new(state, gateway.keyring(), Viewer::default()).add_club_record(
-        &query::person(state, &matter.mail.member_id),
-        &matter.club.site_id,
-        &mut details,
-    );
+    let decryptor = Decryptor::new(state, gateway.keyring(), Viewer::default());
+    let person = query::person(state, &matter.mail.member_id);
+    decryptor.add_club_record(&person, &matter.club.site_id, &mut details);
+    if let Some(invoice) = matter
+        .invoice
+        .as_ref()
+        .filter(|it| person.is_newer_than(it))
+    {
+        let record = query::club_record(state, &person.member_id, &invoice.site_id);
+        let kept = decryptor.club_part(&record, &record.addressees);
+        matter.view.addressee = kept.filter(|it| !it.name.is_empty());
+    }
     details.settle_values(&matter.club.fields, false);
     let own = Language::find(&details.language).filter(|_| matter.template.is_none());
     let language = own

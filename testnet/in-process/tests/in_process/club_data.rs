@@ -197,8 +197,51 @@ fn a_node_that_cannot_open_an_addressee_says_so_and_the_command_asks_another() {
     );
     ida.at_node(1)
         .cli("members details ida --address 'Oak Lane 2'");
-    ida.at_node(1).refusal("dues pdf ida.0001");
-    ida.cli("dues pdf ida.0001");
+    ida.at_node(1)
+        .refusal("dues pdf ida.0001 --out ./invoice.pdf");
+    ida.cli("dues pdf ida.0001 --out ./invoice.pdf");
+}
+
+#[test]
+fn the_papers_of_an_invoice_stay_the_same_if_its_member_claims_another_name() {
+    let federation = start(1);
+    let (ida, operator) = (ida(&federation), federation.operator());
+    let paper = |flag: &str| {
+        operator.cli(&format!("dues pdf ida.0001 {flag} --out ./paper.pdf"));
+        let bytes = fs::read(federation.path("paper.pdf")).unwrap();
+        fs::remove_file(federation.path("paper.pdf")).unwrap();
+        bytes
+    };
+    wait_for_split(&federation, |row| texts_in(row) == 1);
+    let invoice = paper("");
+    ida.cli("members details ida --replace --name Nobody --email ida@example.org");
+    assert!(paper("") == invoice);
+    operator.cli("dues record ida 23.50");
+    let raw = federation
+        .mailbox()
+        .take("ida@example.org", "thank you")
+        .raw;
+    let email = mail_parser::MessageParser::default().parse(&raw).unwrap();
+    assert!(email.attachment(0).unwrap().contents() == paper("--receipt"));
+}
+
+#[test]
+fn a_hidden_value_does_not_reach_a_copy_under_another_clubs_field_of_the_same_id() {
+    let options = Options {
+        has_bitcoin: false,
+        protocol_version: 3,
+        ..Options::default()
+    };
+    let federation = found_club(Federation::start_with(&options));
+    let ida = ida(&federation);
+    add_beta(&federation);
+    federation
+        .operator()
+        .cli("sites grant beta ida --role guest");
+    set_fields(&federation, "beta", "Change");
+    set_fields(&federation, "alpha", "Hidden");
+    import(&federation, "Conduct", "suspected");
+    assert!(!ida.json("members data").to_string().contains("suspected"));
 }
 
 #[test]

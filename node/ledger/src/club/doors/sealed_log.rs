@@ -123,9 +123,8 @@ fn reported(scope: &mut Scope<'_>, machine: &Machine, log: &SealedLog) {
     // A door that was moved reports the rest for its former club.
     let is_at_club = club_id(scope, &machine.site).as_ref() == Some(&owner.site_id);
     let last = BATCHES.newest::<LogBatch>(scope, &machine.id, 1).pop();
-    if !is_at_club
-        && last.and_then(|it| club_id(scope, &it.site_id)).as_ref() != Some(&owner.site_id)
-    {
+    let last_key = last.and_then(|it| texts::text_key(scope, &it.log?.key_id));
+    if !is_at_club && last_key.is_none_or(|it| it.owner().site_id != owner.site_id) {
         return;
     }
     let batch = LogBatch {
@@ -233,8 +232,8 @@ pub fn next_log_keys(state: &dyn StateRead, node: &str) -> Vec<(u64, KeyChoice)>
     clubs.iter().filter_map(next).collect()
 }
 
-/// The batches of one machine, the newest first, or else those of all machines. Those that this node
-/// has saved for itself come before the ledger's.
+/// The batches of one machine or of all, the newest first. They include those that
+/// this node has saved for itself.
 #[must_use]
 pub fn log_batches(state: &dyn StateRead, machine_id: Option<&MachineId>) -> Vec<LogBatch> {
     let mut all = shown::saved_batches(state);
@@ -243,6 +242,7 @@ pub fn log_batches(state: &dyn StateRead, machine_id: Option<&MachineId>) -> Vec
         Some(id) => all.extend(BATCHES.newest(state, id, usize::MAX)),
         None => all.extend(tables::rows::<LogBatch>(state, BATCHES.table)),
     }
+    all.sort_by_key(|it| std::cmp::Reverse(it.time_ms));
     all
 }
 

@@ -11,6 +11,7 @@ use prost::Message;
 use super::access_log::{self, ENTRIES_MAX};
 use super::sealed_log;
 use crate::StateRead;
+use crate::club::workshop::settling::SETTLING_MS;
 use crate::club::{doors, fobs};
 use crate::core::money::{DAY_MS, HOUR_MS};
 use crate::core::refuse::{denied, ensure};
@@ -215,8 +216,8 @@ pub(super) fn saved_batches(state: &dyn StateRead) -> Vec<LogBatch> {
     cache.map_or_else(Vec::new, |it| it.with(|saved: &mut Saved| saved.0.clone()))
 }
 
-/// Takes back what this node had saved. Returns those that still matter: a door reports all that it
-/// has with each batch, so these are of doors that have not reported since, or may have been replaced.
+/// Takes back what this node had saved. Returns those that still matter: an agent reports all that it
+/// has with each batch, but one that has been replaced has nothing of the time before.
 #[must_use]
 pub fn restore_batches(state: &dyn StateRead, mut all: Vec<LogBatch>) -> Vec<LogBatch> {
     all.retain(|it| {
@@ -224,7 +225,7 @@ pub fn restore_batches(state: &dyn StateRead, mut all: Vec<LogBatch>) -> Vec<Log
             .log
             .as_ref()
             .and_then(|log| texts::text_key(state, &log.key_id));
-        key.is_some() && sealed_log::last_batch_ms(state, &it.machine_id) < it.time_ms + ENDED_MS
+        key.is_some() && sealed_log::last_batch_ms(state, &it.machine_id) < it.time_ms + SETTLING_MS
     });
     if let Some((cache, _)) = state.cache() {
         cache.with(|saved: &mut Saved| saved.0.clone_from(&all));

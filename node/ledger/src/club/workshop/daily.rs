@@ -26,9 +26,6 @@ use crate::core::tables;
 use crate::identity::club_records;
 use crate::money::accounts;
 
-/// A session that runs past midnight is charged on the night after.
-const UNBILLED_MS: u64 = 2 * DAY_MS;
-
 pub(super) fn reported(scope: &mut Scope<'_>, machine: &Machine, report: &WorkshopReport) {
     if report.site_id != machine.site
         || machine.quarantined
@@ -155,6 +152,7 @@ pub(super) fn pass_changed(
         before.site_id.as_str().into(),
         before.member_id.as_str().into(),
     );
+    let due_ms = scope.time_ms() + u64::from(wait_hours(tools)) * HOUR_MS;
     let is_lost = |tool: &&Tool| {
         before.uses.contains(&tool.id) && now.is_none_or(|it| !it.uses.contains(&tool.id))
     };
@@ -163,15 +161,10 @@ pub(super) fn pass_changed(
         .filter(is_lost)
         .any(|it| bills_at_night(scope, it))
     {
-        sessions::close_claim(
-            scope,
-            &unbilled(&id),
-            &site_id,
-            scope.time_ms() + UNBILLED_MS,
-        );
+        // A session that runs past midnight is charged on the night after.
+        sessions::close_claim(scope, &unbilled(&id), &site_id, due_ms + DAY_MS);
     }
     if now.is_none() {
-        let due_ms = scope.time_ms() + u64::from(wait_hours(tools)) * HOUR_MS;
         sessions::close_claim(scope, &left(&site_id), &id, due_ms);
     }
 }

@@ -124,3 +124,31 @@ fn a_door_adds_to_another_clubs_log_only_what_is_left_from_its_time_there() {
         );
     }
 }
+
+#[test]
+fn the_last_entries_stay_with_a_club_that_a_site_has_left() {
+    let mut all = hall();
+    let key_id = all.makes(NODES[0], "text_key.add", key(1));
+    report(&mut all, &key_id, 2_096);
+    let kind = json!({"site": {"site_id": "shop", "operator_id": "otto"}});
+    crate::sites::decide(&mut all, serde_json::from_value(kind).unwrap());
+    assert_eq!(query::log_key(&all.state, &"shop".into()), None);
+    report(&mut all, &key_id, 2_096);
+    assert_eq!(batches(&all), 2);
+}
+
+#[test]
+fn what_a_custodian_has_saved_outlasts_the_first_batches_of_a_new_agent() {
+    let mut all = hall();
+    let key_id = all.makes(NODES[0], "text_key.add", key(1));
+    report(&mut all, &key_id, 2_096);
+    let saved = query::log_batches(&all.state, None);
+    for kept in [1, 0] {
+        all.wait(4 * DAY);
+        report(&mut all, &key_id, 2_096);
+        assert_eq!(
+            query::restore_batches(&all.state, saved.clone()).len(),
+            kept
+        );
+    }
+}

@@ -171,3 +171,20 @@ fn ownership_actions() -> (Federation, Vec<SignedAction>) {
 }
 
 inventory::submit!(crate::released::growth::Samples(ownership_actions));
+
+#[test]
+fn a_club_cannot_hold_on_to_a_released_member_with_a_debt() {
+    let mut all = club();
+    all.set_terms(json!({"credit_limit": 10_000}));
+    let debt = json!({"site_id": "hall", "member_id": "bob", "amount": 8_000, "owes": true});
+    all.does(OPERATOR, "account.open", debt);
+    let kind = json!({"release": {"member_id": "bob", "site_id": "hall"}});
+    crate::sites::decide(&mut all, serde_json::from_value(kind).unwrap());
+    let yard = crate::clubs::merged(crate::clubs::rules(), json!({"site_id": "yard"}));
+    all.does(OTTO, "club.set", json!({"club": yard}));
+    all.does(
+        BOB,
+        "membership.apply",
+        json!({"site_id": "yard", "plan_id": "year"}),
+    );
+}

@@ -228,8 +228,11 @@ fn erasure_waits_until_the_last_sessions_have_been_charged() {
         assert_eq!(erase(&mut shop), "person.unbilled");
         grant(&mut shop.all, OPERATOR, "hall", "alice", &["guest"]);
         assert_eq!(erase(&mut shop), "person.unbilled");
+        // An agent without a network still takes her fob for a day.
+        shop.all.wait(2 * DAY + HOUR);
+        assert_eq!(erase(&mut shop), "person.unbilled");
         shop.sum("a", charge("alice", amount));
-        (0..49).for_each(|_| shop.all.wait(HOUR));
+        (0..24).for_each(|_| shop.all.wait(HOUR));
         assert_eq!(erase(&mut shop), later);
     }
 }
