@@ -65,7 +65,7 @@ fn decrypt_versions(decryptor: &Decryptor<'_>, data: &mut PersonalData) {
     }
 }
 
-/// Decrypts the groups in a copy's memberships. A member can otherwise read only those that they are in now.
+/// Decrypts the groups in a member's own copy. They can otherwise read only those that they are in now.
 fn name_groups(state: &dyn StateRead, keyring: Option<Arc<Keyring>>, data: &mut PersonalData) {
     for body in data.records.iter_mut().chain(&mut data.membership_history) {
         if let Some(Event::Membership(it)) = &mut body.event
@@ -333,7 +333,9 @@ impl Service {
                     Err(why) => view[0].withheld = why,
                 }
             }
-            name_groups(snapshot, keyring, &mut data);
+            if is_own {
+                name_groups(snapshot, keyring, &mut data);
+            }
             data.changes.extend(wish.history(snapshot, &id)?.concat());
             let [
                 MembershipView {

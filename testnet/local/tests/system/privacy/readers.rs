@@ -152,7 +152,9 @@ impl Moment {
         }
         let is_at_beta = has_moved && kind.owner() == DataOwner::Member;
         match person {
-            "dora" if has_moved => &[As::Member],
+            "dora" if self == Self::HandedOver => &[As::Member],
+            // Her copy has her former groups, until the erasure has gone through the club's history.
+            "dora" if has_moved => &[As::Member, As::Group],
             "dora" => &[As::Member, As::Group, As::Members],
             "max" if is_at_beta || self == Self::HandedOver => &[As::Board, As::Staff, As::Members],
             _ if is_at_beta => &[],
@@ -217,8 +219,11 @@ impl Reading<'_> {
                 search::pages(self.club, CUSTODIAN, person)?,
                 search::feeds(self.club, CUSTODIAN, person)?,
             ];
-            let faults =
-                self.faults(&found.concat(), is_shown, |kind| moment.roles(person, kind))?;
+            let is_being_erased = |it: &Marker| {
+                (person, moment, it.privacy) == ("dora", Moment::Erased, Privacy::Group)
+            };
+            let is_all = |it: &Marker| is_shown(it) && !is_being_erased(it);
+            let faults = self.faults(&found.concat(), is_all, |kind| moment.roles(person, kind))?;
             all.extend(faults.iter().map(|it| format!("{person} {it}")));
         }
         ensure!(all.is_empty(), "{moment:?}: {all:#?}");
